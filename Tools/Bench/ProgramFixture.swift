@@ -50,7 +50,7 @@ final class ProgramFixture {
 
     /// Quits the program as a user would.
     func leave() throws {
-        try session?.type(":q<enter>")
+        try session?.type(":q!<enter>")
         _ = try session?.waitForEnd()
         session = nil
     }

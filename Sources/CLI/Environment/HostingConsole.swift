@@ -71,7 +71,12 @@ struct HostingConsole: Sendable {
             if Task.isCancelled { return SkepExitCode.interrupted.rawValue }
             let code = Skep.exitCode(for: error)
             let message = Skep.message(for: error)
-            if !message.isEmpty { print(message, isWarning: !code.isSuccess) }
+            if code == .validationFailure || error is PromptError || message.hasPrefix("no such ") {
+                let hint = TypedCommand(arguments).unknownCommand?.message ?? message
+                channel.report(.rejected(SafeText(sanitizing: hint.replacing("\n", with: " "))))
+            } else if !message.isEmpty {
+                print(message, isWarning: !code.isSuccess)
+            }
             return code.rawValue
         }
     }

@@ -1,6 +1,10 @@
 import FoundationEssentials
 
 extension SystemEnvironment {
+    func options(completing words: [String]) async -> [String] {
+        TypedCommand(words).optionsAtPrompt
+    }
+
     func paths(startingWith word: String) -> [String] {
         let directory = word.lastIndex(of: "/").map { String(word[...$0]) } ?? ""
         let prefix = word.dropFirst(directory.count)

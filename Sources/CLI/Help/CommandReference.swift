@@ -129,9 +129,11 @@ struct CommandReference: Decodable {
         }
     }
 
+    static let clusterOptions = "Cluster options"
+
     private static let sharedOptions: [(title: String, options: [Argument])] = {
         let groups: [(String, any ParsableArguments.Type)] = [
-            ("Output options", OutputOptions.self), ("Cluster options", TargetOptions.self),
+            ("Output options", OutputOptions.self), (clusterOptions, TargetOptions.self),
             ("Console options", ViewOptions.self), ("Engine API options", ServeOptions.self),
         ]
         return groups.map { title, type in

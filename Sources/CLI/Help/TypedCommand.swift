@@ -1,3 +1,4 @@
+import Reports
 import ArgumentParser
 import Basics
 
@@ -5,46 +6,9 @@ import Basics
 struct TypedCommand {
     private static let engineOptions = ["-H", "--host", "--context"]
 
-    /// The commands of docker that skep runs under another name.
-    private static let aliases = [
-        ["service", "ls"]: ["services"], ["service", "list"]: ["services"],
-        ["service", "ps"]: ["ps"],
-        ["node", "ls"]: ["nodes"], ["node", "list"]: ["nodes"],
-        ["stack", "ls"]: ["services", "--stacks"], ["stack", "list"]: ["services", "--stacks"],
-        ["stack", "ps"]: ["ps"],
-    ]
-
-    /// The names of these jobs in docker, kubectl and earlier versions of the console.
-    private static let otherNames = [
-        "service rollback": "rollback", "stack deploy": "deploy",
-        "apply": "deploy", "diff": "plan", "service scale": "scale", "service logs": "logs",
-        "service update": "set image", "update": "set image", "canary": "set image --canary",
-        "safe-drain": "drain --safe", "node drain": "drain", "node promote": "promote",
-        "node demote": "demote", "uncordon": "activate", "netcheck": "network check",
-        "ls": "services", "list": "services", "get": "services", "stack services": "services",
-        "get nodes": "nodes", "get node": "nodes", "get no": "nodes", "describe node": "nodes",
-        "node inspect": "nodes",
-        "get pods": "ps", "get pod": "ps", "get po": "ps", "get tasks": "ps", "tasks": "ps",
-        "node ps": "ps",
-        "get stacks": "stack ls", "stacks": "stack ls", "get events": "events",
-        "describe": "why", "inspect": "why", "service inspect": "why", "service restart": "restart",
-        "node update": "drain", "node label": "label", "info": "status", "cluster-info": "status",
-        "up": "deploy", "compose up": "deploy", "create": "deploy", "service create": "deploy",
-        "edit": "set", "patch": "set", "system prune": "prune", "image prune": "prune",
-        "version": "--version",
-        "stats": "top", "ops": "operations", "checks": "status --checks",
-    ]
-
-    /// The jobs that have no subcommand, with the docker commands that do them.
-    private static let dockerCommands = [
-        "rm": "service rm", "delete": "service rm", "service rm": "service rm",
-        "stack rm": "stack rm", "node rm": "node rm",
-        "delete node": "node rm", "cordon": "node update --availability pause",
-        "run": "service create",
-        "network ls": "network ls", "volume ls": "volume ls", "config ls": "config ls",
-        "secret": "secret",
-        "get secrets": "secret ls", "get configmaps": "config ls", "swarm": "swarm",
-        "login": "login", "context": "context",
+    /// The words that a shell reads differently from the console's prompt.
+    private static let shellWords = [
+        "version": "skep --version", "login": "docker login", "context": "docker context",
     ]
 
     /// The options before the subcommand that select an engine.
@@ -68,7 +32,7 @@ struct TypedCommand {
                 break
             }
         }
-        rest = Self.expandingAlias(Array(rest))[...]
+        rest = DockerSpelling.resolved(Array(rest))[...]
         while let word = rest.first,
             let child = command.configuration.subcommands.first(where: {
                 $0._commandName == word || $0.configuration.aliases.contains(word)
@@ -77,16 +41,6 @@ struct TypedCommand {
             path.append(rest.removeFirst())
             command = child
         }
-    }
-
-    private static func expandingAlias(_ words: [String]) -> [String] {
-        let name = Array(words.prefix(2))
-        let arguments = words.dropFirst(2)
-        let unwatched = arguments.filter { !["--watch", "--watch=true", "-w"].contains($0) }
-        if name == ["rollout", "status"], unwatched.count < arguments.count {
-            return ["wait"] + unwatched
-        }
-        return (aliases[name] ?? name) + arguments
     }
 
     /// Turns `web 5`, as the console's prompt takes it, into `web=5`.
@@ -115,6 +69,15 @@ struct TypedCommand {
         return (opensConsole ? ["attach"] : path) + leading + engine + rest
     }
 
+    /// The options that complete the last word, except those that select a cluster, which a console has.
+    var optionsAtPrompt: [String] {
+        let groups = (try? CommandReference(command))?.optionGroups ?? []
+        let options = groups.filter { $0.title != CommandReference.clusterOptions }.flatMap(
+            \.options
+        )
+        return options.flatMap(\.flags).filter { $0.hasPrefix(rest.last ?? "") }.sorted()
+    }
+
     /// The word in the place of a subcommand, if there is no such subcommand.
     private var unknownWord: String? {
         guard let word = rest.first, !word.hasPrefix("-"), word != "help",
@@ -127,20 +90,16 @@ struct TypedCommand {
     var unknownCommand: ValidationError? {
         guard let word = unknownWord else { return nil }
         let message = "unknown command: \((["skep"] + path + [word]).joined(separator: " "))"
-        if let docker = entry(in: Self.dockerCommands) {
-            return ValidationError("\(message). Did you mean `docker \(docker)`?")
-        }
         return ValidationError(
-            suggestion(for: word).map { "\(message). Did you mean `skep \($0)`?" } ?? message
+            suggestion(for: word).map { "\(message). Did you mean `\($0)`?" } ?? message
         )
     }
 
-    private func entry(in table: [String: String]) -> String? {
-        [2, 1].compactMap { table[(path + rest).prefix($0).joined(separator: " ")] }.first
-    }
-
     private func suggestion(for word: String) -> String? {
-        if let name = entry(in: Self.otherNames) ?? Self.otherNames[word] { return name }
+        if let command = Self.shellWords[word] { return command }
+        let phrase = (path + rest).prefix(2).joined(separator: " ")
+        let terms = CommandTerm.matching(phrase) + CommandTerm.matching(word)
+        if let command = terms.compactMap(\.shell).first { return command }
         let siblings = command.configuration.subcommands.map { $0._commandName }
         let elsewhere = Skep.configuration.subcommands.flatMap { group in
             ([[]] + group.configuration.subcommands.map { [$0._commandName] }).map {
@@ -150,6 +109,6 @@ struct TypedCommand {
         let found =
             elsewhere.first { $0.last == word }
             ?? NearestWord.nearest(to: word, among: siblings).map { path + [$0] }
-        return found?.joined(separator: " ")
+        return found.map { (["skep"] + $0).joined(separator: " ") }
     }
 }

@@ -42,6 +42,9 @@ package protocol ConsoleEnvironment: Sendable {
     /// Returns the files that complete a word. A directory ends with a slash.
     func paths(startingWith word: String) -> [String]
 
+    /// Returns the options of a subcommand that complete its last word.
+    func options(completing words: [String]) async -> [String]
+
     /// Reads stack files and compares them with the cluster.
     func planStack(
         _ call: StackCall,
@@ -154,6 +157,7 @@ extension ConsoleEnvironment {
     package func runSubcommand(_ call: SubcommandCall, on channel: SubcommandChannel) async -> Int32
     { 1 }
     package func paths(startingWith word: String) -> [String] { [] }
+    package func options(completing words: [String]) async -> [String] { [] }
     package func lessons() async -> [LessonEntry] { [] }
 
     package func checkBuilds(of specs: [ServiceSpec]) async throws(EngineError) -> [String] { [] }

@@ -132,6 +132,12 @@ struct EffectRunner {
         case .inputToSubcommand(let id, let input): works[id]?.channel?.receive(input)
         case .listPaths(let word):
             beside(&group) { $0.inbox.post(.paths(word, $0.environment.paths(startingWith: word))) }
+        case .listOptions(let words):
+            beside(&group) {
+                $0.inbox.post(
+                    .paths(words.last ?? "", await $0.environment.options(completing: words))
+                )
+            }
         case .loadPastEvents(let end): beside(&group) { await $0.loadPastEvents(until: end) }
         case .saveReport(let request, let destination):
             beside(&group) { await $0.save(request, to: destination) }

@@ -1,3 +1,4 @@
+import Reports
 import ArgumentParser
 import Testing
 
@@ -75,12 +76,25 @@ struct CommonFormTests {
         ("stack deploy -c a.yml shop", "deploy"),
         ("rollout udno web", "rollout undo"), ("pause web", "rollout pause"),
         ("whatif x", "what-if"), ("get pods", "ps"), ("get svc", "services"),
-        ("describe pod web", "why"),
+        ("describe pod web", "why"), ("reboot node1", "maintenance"), ("revert web", "rollback"),
+        ("ctx", "attach"),
         ("-H tcp://a:1 service scale web=1", "scale"),
     ])
     func `an unknown command gets the right suggestion`(typed: String, meant: String) {
         let error = TypedCommand(typed.split(separator: " ").map(String.init)).unknownCommand
         #expect(error?.message.hasSuffix("Did you mean `skep \(meant)`?") == true)
+    }
+
+    @Test func `every synonym leads to a subcommand that exists`() {
+        for line in CommandTerm.all.compactMap(\.shell) where line.hasPrefix("skep ") {
+            let words = line.split(separator: " ").dropFirst().map(String.init)
+            #expect(TypedCommand(words).unknownCommand == nil, "\(line)")
+        }
+    }
+
+    @Test func `the prompt completes a subcommand's options, but not those of the cluster`() {
+        #expect(TypedCommand(["scale", "web=3", "--wa"]).optionsAtPrompt == ["--wait"])
+        #expect(TypedCommand(["scale", "web=3", "--hos"]).optionsAtPrompt == [])
     }
 
     @Test func `every subcommand that uses a cluster runs at the prompt`() throws {

@@ -73,6 +73,11 @@ extension TerminalSession {
     /// With `isForced`, the console does not ask about operations in progress.
     package func leave(isForced: Bool = false) throws {
         try type(isForced ? ":q!<enter>" : ":q<enter>")
+        let question = "Quit and delete the demo cluster"
+        try wait(for: "the program's end, or its question") {
+            terminal.hasEnded() || $0.row(with: [question]) != nil
+        }
+        if !terminal.hasEnded() { try type("y") }
         let ending = try waitForEnd()
         guard ending == .exited(0) else {
             throw TerminalError.neverSeen(

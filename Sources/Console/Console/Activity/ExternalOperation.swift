@@ -81,7 +81,8 @@ extension ConsoleModel {
                 origin: foreign.asker.safe,
                 subject: foreign.action.subject.safe,
                 docker: foreign.action.docker.safe,
-                isAsynchronous: isDeployment
+                isAsynchronous: isDeployment,
+                isExternal: true
             )
         )
         let state: Operation.State = foreign.refusal.map { .failed($0.safe) } ?? .done("")

@@ -36,6 +36,8 @@ struct Operation: Sendable {
     var known: RowSubject?
     /// Marks an asynchronous request that has no ``change``.
     var isAsynchronous = false
+    /// Whether a script made the change, such as the one that sets up the demo.
+    var isExternal = false
 
     /// Whether a successful response only means that Swarm has accepted the request.
     var isOnlyAccepted: Bool { isAsynchronous || change?.isAsynchronous == true }
@@ -92,6 +94,8 @@ struct OperationLog: Sendable {
         operations.append(operation)
         if operations.count > Self.limit { operations.removeFirst() }
     }
+
+    mutating func remove(_ id: OperationID) { operations.removeAll { $0.id == id } }
 
     /// The newest operation that is in progress and can be stopped.
     var stoppable: Operation? { operations.last { $0.hasSteps && $0.state == .pending } }

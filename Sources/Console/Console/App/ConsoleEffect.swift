@@ -89,6 +89,8 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     case inputToSubcommand(OperationID, SubcommandInput)
     /// List the files that complete a word and reply with ``ConsoleMessage/paths(_:_:)``.
     case listPaths(String)
+    /// List the options that complete a subcommand's last word, and reply as for `listPaths`.
+    case listOptions([String])
     /// Rebuild the events before a time and reply with ``ConsoleMessage/pastEvents(_:)``.
     case loadPastEvents(until: Moment)
     /// Write an incident report and reply with ``ConsoleMessage/saved(_:)``.

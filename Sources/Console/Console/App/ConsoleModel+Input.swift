@@ -7,6 +7,11 @@ extension ConsoleModel {
     mutating func handle(_ event: InputEvent) -> [ConsoleEffect] {
         switch event {
         case .key(let key):
+            if case .character(let character) = key, !takesText,
+                let keys = HangulLayout.keys(of: character)
+            {
+                return keys.flatMap { handle(.key(.character($0))) }
+            }
             lastInput = now
             present(key)
             // A solution's keys are meant for the console, however fast they come.
@@ -27,8 +32,32 @@ extension ConsoleModel {
         return []
     }
 
+    /// Whether a letter is text for an input, and not a key.
+    var takesText: Bool {
+        switch layer {
+        case .prompt: true
+        case .dialog(let dialog): dialog.focus == .field
+        default: false
+        }
+    }
+
+    /// Handles Ctrl-C, which closes the innermost thing, and quits only from a main view.
+    private mutating func interrupt() -> [ConsoleEffect] {
+        if let effects = stopDockerLines() { return effects }
+        // Repeating the key gets out of a console whose operations hang, but never discards a cluster.
+        if case .dialog(let dialog) = layer, case .quit(_, losesCluster: false)? = dialog.change {
+            return [.quit]
+        }
+        if layer != nil || lessons.run?.isListening == true || lessons.run?.asksToSkip == true {
+            return handle(.escape)
+        }
+        let depth = pages.path.count
+        if depth == 1 || depth == 2 && MainView(showing: pages.top.body) != nil { return quit() }
+        return goBack()
+    }
+
     private mutating func handle(_ key: Key) -> [ConsoleEffect] {
-        if key == .control("c") { return stopDockerLines() ?? quit() }
+        if key == .control("c") { return interrupt() }
         if let effects = handle(lessonKey: key) { return effects }
         asksToQuit = false
         let accepted = acceptedAt
@@ -58,14 +87,11 @@ extension ConsoleModel {
         return perform(action, origin: key.description.safe)
     }
 
-    /// Shows a hint when a navigation key has no action on the current screen.
+    /// Points to the help, because the key may do something in another program.
     private mutating func reportUnboundKey(comesOf key: Key) {
-        let jumps: [Key] = "dyuJo".map { .character($0) }
-        guard jumps.contains(key) else { return }
-        if key == .character("d"),
-            settings.keymap.action(for: .character("y"), on: surface) != nil
-        {
-            return remark("this screen is already a description; press y for the raw form")
+        switch key {
+        case .character, .control: break
+        default: return
         }
         let help = settings.keymap.text(for: "help")
         remark("\(key) has no action on this screen; press \(help) to list the keys")
@@ -97,7 +123,7 @@ extension ConsoleModel {
             if let cluster { dialog.refresh(in: cluster) }
             layer = .dialog(dialog)
         default:
-            if openPrompt(withDocker: text) { return }
+            if openPrompt(withCommand: text) { return }
             toast("cannot paste here: press : or / to open an input first", .warning)
         }
     }
@@ -110,7 +136,7 @@ extension ConsoleModel {
     var menuActions: [Action] {
         let situation = situation
         return settings.keymap.actions(on: surface).filter {
-            !$0.contexts.contains(.list) && $0.id != "menu"
+            !$0.isMovement && $0.id != "menu"
                 && $0.unavailableReason(in: situation) == nil
         }
     }

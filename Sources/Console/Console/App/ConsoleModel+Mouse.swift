@@ -60,6 +60,7 @@ extension ConsoleModel {
 
     /// Clicking a dialog button is the same as pressing Enter on it.
     private mutating func press(_ target: HitTarget, _ dialog: Dialog) -> [ConsoleEffect] {
+        if case .count(let symbol) = target { return handle(.character(symbol), dialog) }
         guard case .button(let button) = target else { return [] }
         guard button == .cancel || button == .field || dialog.isReady else { return [] }
         var dialog = dialog
@@ -98,13 +99,16 @@ extension ConsoleModel {
             for _ in 0..<above { _ = pages.pop() }
             arrive()
         case .split(let border): mouse.border = border
-        case .pane, .button, .menu: break
+        case .pane, .button, .count, .menu: break
         }
         return []
     }
 
     private mutating func turnWheel(_ rows: Int, at position: Position) -> [ConsoleEffect] {
         switch layer {
+        case .dialog(let dialog)
+        where dialog.hasCount && hits.targets(at: position).contains(.button(.field)):
+            return handle(.character(rows < 0 ? "+" : "-"), dialog)
         case .dialog(var dialog):
             scroll(&dialog, by: rows)
             layer = .dialog(dialog)

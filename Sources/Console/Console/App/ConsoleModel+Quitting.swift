@@ -21,13 +21,28 @@ extension ConsoleModel {
         return !drains.unfinished.isEmpty || rebalances.last?.isOver == false
     }
 
+    /// Whether the user has changed a cluster that is deleted when the console exits.
+    ///
+    /// A lesson builds its cluster again at any time.
+    var hasUnsavedCluster: Bool {
+        guard settings.isForgotten, lessons.run == nil else { return false }
+        return operations.operations.contains { operation in
+            let isReading =
+                subcommands[operation.id]?.call.isChange == false
+                || networks.requestRuns[operation.id] != nil
+            return !operation.isExternal && !isReading
+        }
+    }
+
     /// Quits, or asks first.
     ///
     /// Ctrl-C is not `isMeant`, because it also interrupts other programs.
     mutating func quit(isMeant: Bool = false) -> [ConsoleEffect] {
-        if case .dialog(let dialog) = layer, case .quit? = dialog.change { return [.quit] }
         let work = dependentWork + workInOtherTabs
-        if !work.isEmpty, cluster != nil { return ask(.quit(work)) }
+        let losesCluster = hasUnsavedCluster || hasUnsavedClusterInOtherTabs
+        if !work.isEmpty || losesCluster, cluster != nil {
+            return ask(.quit(work, losesCluster: losesCluster))
+        }
         guard operations.inFlight > 0, !isMeant, !asksToQuit else { return [.quit] }
         asksToQuit = true
         toast(
@@ -39,16 +54,23 @@ extension ConsoleModel {
 }
 
 extension DialogBuilder {
-    func quitContents(_ work: [LocalizedText]) -> DialogContent {
+    func quitContents(_ work: [LocalizedText], losesCluster: Bool) -> DialogContent {
         var contents = DialogContent(
-            title: "Operations depend on this console",
+            title: work.isEmpty
+                ? "Quit and delete the demo cluster" : "Operations depend on this console",
             docker: "",
             verb: "Quit"
         )
+        if losesCluster {
+            contents.warn("your changes to the demo cluster will be lost")
+            contents.addLine("To keep a cluster, start it with skep demo --state DIR.")
+        }
         for line in work { contents.warn(line) }
-        contents.addLine(
-            "They stop halfway if you quit. Any skep can resume or cancel them with :operations or skep operations."
-        )
+        if !work.isEmpty {
+            contents.addLine(
+                "They stop halfway if you quit. Any skep can resume or cancel them with :operations or skep operations."
+            )
+        }
         contents.needsAcceptance = true
         contents.action = .quit
         return contents

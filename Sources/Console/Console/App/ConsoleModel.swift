@@ -52,6 +52,7 @@ package struct ConsoleModel: Sendable {
     var asksToQuit = false
     /// The operations that depend on the other tabs, which quitting would also end.
     var workInOtherTabs: [LocalizedText] = []
+    var hasUnsavedClusterInOtherTabs = false
     /// The time at which a dialog was last confirmed.
     var acceptedAt: WallTime?
     private var nextStream = 1
@@ -206,7 +207,8 @@ package struct ConsoleModel: Sendable {
             claim: selectedClaim,
             subcommand: shownSubcommand?.run,
             maintenanceStatus: shownMaintenance,
-            problem: selectedProblem
+            problem: selectedProblem,
+            loggedService: loggedService
         )
     }
 

@@ -14,6 +14,8 @@ struct CrashFeature: ConsoleFeature {
     }
 
     private var read: Read?
+    /// The services whose last crash logged no error, so that its last line may be unrelated.
+    private(set) var withoutError: Set<ServiceID> = []
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
@@ -31,8 +33,10 @@ struct CrashFeature: ConsoleFeature {
     static func nextWake(in model: ConsoleModel) -> WallTime? { model.crashes.read?.deadline }
 
     private static func start(in model: inout ConsoleModel) -> [ConsoleEffect] {
-        guard [.checks, .why, .tasks, .updates].contains(model.surface), model.history.past == nil,
-            model.replay == nil
+        let screens: [ScreenKind] = [
+            .checks, .why, .tasks, .updates, .services, .dashboardServices,
+        ]
+        guard screens.contains(model.surface), model.history.past == nil, model.replay == nil
         else { return [] }
         let failed = model.cluster?.unreadCrashes(of: model.findings.all, at: model.now).first
         guard let task = failed ?? unreadProxy(in: model) else { return [] }
@@ -55,9 +59,18 @@ struct CrashFeature: ConsoleFeature {
             let log = ProxyLog(of: read.task, log: read.lines, at: model.now)
             model.cluster?.proxyLogs[read.task.serviceID] = log
             model.refreshText()
+            return [.closeLogs(read.stream)]
+        }
+        let lines = read.lines.map(\.text)
+        model.cluster?.crashes[read.task.serviceID] = Crash(
+            of: read.task,
+            log: lines,
+            at: model.now
+        )
+        if LogClassifier.readings(of: lines).contains(where: { $0.level.isAtLeast(.error) }) {
+            model.crashes.withoutError.remove(read.task.serviceID)
         } else {
-            let crash = Crash(of: read.task, log: read.lines.map(\.text), at: model.now)
-            model.cluster?.crashes[read.task.serviceID] = crash
+            model.crashes.withoutError.insert(read.task.serviceID)
         }
         return [.closeLogs(read.stream)]
     }

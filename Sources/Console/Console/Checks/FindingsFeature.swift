@@ -17,6 +17,8 @@ struct FindingsFeature: ConsoleFeature {
     private(set) var all: [Finding] = []
     /// How often the findings have been computed.
     private(set) var readings = 0
+    /// What a service's log or the service that it needs reveals about its failure.
+    private(set) var causes: [ServiceID: LocalizedText] = [:]
     private var context: CheckCache.Context?
     private var readAt = WallTime(nanoseconds: .min / 2)
     private var due: WallTime?
@@ -52,6 +54,7 @@ struct FindingsFeature: ConsoleFeature {
         model.findings = Self(
             all: all,
             readings: before.readings + 1,
+            causes: causes(in: all, ignoringLogsOf: model.crashes.withoutError),
             context: context,
             readAt: model.now,
             due: canExpire && isTimePassing ? model.now + interval * 2 : nil
@@ -62,6 +65,21 @@ struct FindingsFeature: ConsoleFeature {
         }
         if [.checks, .why, .maintenance].contains(model.surface) { model.refreshText() }
         return []
+    }
+
+    private static func causes(in findings: [Finding], ignoringLogsOf ignored: Set<ServiceID>)
+        -> [ServiceID: LocalizedText]
+    {
+        var causes: [ServiceID: LocalizedText] = [:]
+        for finding in findings where finding.isProblem {
+            guard let service = finding.service, causes[service] == nil else { continue }
+            if let origin = finding.origin, origin.source != nil {
+                causes[service] = "likely needs \(origin.through)"
+            } else if let line = finding.logLine, !ignored.contains(service) {
+                causes[service] = LocalizedText(named: line)
+            }
+        }
+        return causes
     }
 
     static func nextWake(in model: ConsoleModel) -> WallTime? { model.findings.due }

@@ -152,9 +152,7 @@ enum CommandRegistry {
         if found.count(where: { !$0.yieldsPrefixes }) == 1 {
             found.removeAll(where: \.yieldsPrefixes)
         }
-        guard let first = found.first else {
-            throw PromptError("unknown command \(word); press ^a to list all commands")
-        }
+        guard let first = found.first else { throw PromptError(unknown: word) }
         guard found.count == 1 else {
             let names = found.map(\.name).joined(separator: ", ")
             throw PromptError("\(word) is ambiguous: \(names)")
@@ -168,19 +166,21 @@ extension ConsoleModel {
     ///
     /// - Throws: The reason that the command was rejected.
     mutating func run(line: String) throws(PromptError) -> [ConsoleEffect] {
-        try run(words: CommandArguments.split(line), line: line)
+        let line = PromptSpelling.withoutProgram(line)
+        return try run(words: CommandArguments.split(line), line: line)
     }
 
     mutating func run(words: [String]) throws(PromptError) -> [ConsoleEffect] {
         try run(words: words, line: CommandArguments.line(of: words))
     }
 
-    private mutating func run(words typed: [String], line: String) throws(PromptError)
+    private mutating func run(words: [String], line: String) throws(PromptError)
         -> [ConsoleEffect]
     {
+        let typed = PromptSpelling.resolved(words)
         let arguments = SharedName.resolved(typed)
         guard let first = arguments.first else { return [] }
-        if let alias = settings.aliases.first(where: { $0.name == typed.first }) {
+        if let alias = settings.aliases.first(where: { $0.name == words.first }) {
             let rest = line.drop(while: \.isWhitespace).drop { !$0.isWhitespace }
             return try run(line: alias.line + rest, of: alias)
         }
@@ -189,20 +189,22 @@ extension ConsoleModel {
         {
             throw PromptError("unclosed quote; close it, or put a backslash before it")
         }
+        if first.contains(where: HangulLayout.isHangul) {
+            return try run(line: HangulLayout.latin(line))
+        }
         if Subcommands.withoutScreen.contains(first) {
             return try run(subcommand: typed, line: line)
         }
+        if !Subcommands.contains(typed), let hint = PromptError(otherToolsPhrase: typed) {
+            throw hint
+        }
         let command = try CommandRegistry.command(first)
-        let isShellName = Subcommands.contains(typed)
-        let shellWords =
-            isShellName
-            ? typed : (command.sharedName?.words ?? [command.name]) + arguments.dropFirst()
         let call = Command.Call(
             arguments: arguments.dropFirst().filter { !command.flags.contains($0) },
             line: line,
             flags: Set(arguments.dropFirst()).intersection(command.flags),
             isForced: first.hasSuffix("!"),
-            shellWords: Subcommands.contains(shellWords) ? shellWords : nil
+            shellWords: Subcommands.shellWords(of: typed)
         )
         if command.counts.contains(call.arguments.count), command.takesOptions || !call.hasOptions {
             return try command.run(&self, call)

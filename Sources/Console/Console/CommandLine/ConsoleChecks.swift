@@ -16,7 +16,7 @@ extension ConsoleModel {
     /// Returns the error, or `nil` if the name is valid.
     package static func problem(ofCommandLine line: String) -> String? {
         let arguments = CommandArguments.split(
-            line.hasPrefix(":") ? String(line.dropFirst()) : line
+            PromptSpelling.withoutProgram(line.hasPrefix(":") ? String(line.dropFirst()) : line)
         )
         guard let first = arguments.first else { return "the command is empty" }
         do throws(PromptError) {

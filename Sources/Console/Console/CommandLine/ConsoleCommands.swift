@@ -42,7 +42,7 @@ enum ConsoleCommands {
         ) { model, call in model.save(to: call.destination(0, or: model.savedName)) },
         Command(
             "q",
-            "quit; q! does not ask about operations in progress",
+            "quit; q! does not ask about operations in progress or a changed demo",
             aliases: ["quit", "exit"],
             takesForce: true
         ) { model, call in

@@ -110,6 +110,8 @@ struct Completion: Sendable {
 
     /// Whether the word is a file name, whose candidates only the environment knows.
     private(set) var isPath = false
+    /// The words of a subcommand up to an option, whose candidates only the shell's parser knows.
+    private(set) var shellWords: [String]?
 
     private static let limit = 200
     private static let common = [
@@ -118,6 +120,7 @@ struct Completion: Sendable {
     ]
 
     init(line: String, model: ConsoleModel) {
+        let line = line.hasPrefix("skep ") ? String(line.dropFirst("skep ".count)) : line
         if line.hasPrefix("docker ") {
             self = .ofDocker(line, model: model)
             isPath = Self.isPath(CommandArguments.split(line) + (line.hasSuffix(" ") ? [""] : []))
@@ -127,13 +130,19 @@ struct Completion: Sendable {
         if line.isEmpty || line.hasSuffix(" ") { choices.append("") }
         let word = choices.last ?? ""
         self.word = word
+        if choices.count > 1, word.hasPrefix("-") {
+            shellWords = Subcommands.shellWords(of: choices)
+        }
         if choices.count > 1 { choices = SharedName.resolved(choices.dropLast()) + [word] }
         let all =
             choices.count <= 1
             ? Self.commands(startingWith: word, model: model)
             : Self.candidates(after: choices, model: model)
                 + (choices.count == 2 ? SharedName.words(after: choices[0]) : [])
-        candidates = Array(all.filter { $0.hasPrefix(word) }.prefix(Self.limit))
+        let found = Array(all.filter { $0.hasPrefix(word) }.prefix(Self.limit))
+        candidates =
+            found.isEmpty && choices.count == 1
+            ? CommandTerm.matching(word).filter(\.isCommand).map(\.name) : found
         isPath = choices.count > 1 && Self.isPath(choices)
     }
 

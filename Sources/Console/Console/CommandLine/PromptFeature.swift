@@ -55,6 +55,7 @@ extension ConsoleModel {
         case (.tab, .command), (.backTab, .command):
             let head = String(prompt.editor.text.prefix(prompt.editor.cursor))
             let completion = Completion(line: head, model: self)
+            if let words = completion.shellWords, !prompt.isCycling { return [.listOptions(words)] }
             if completion.isPath, !prompt.isCycling {
                 return [.listPaths(CommandArguments.lastWord(of: head))]
             }

@@ -104,11 +104,9 @@ enum ViewCommands {
             "show the merged logs in time order",
             docker: "docker service logs -f SERVICE",
             arguments: [.logSource],
-            counts: 1...20
-        ) { model, call throws(PromptError) in
-            let subjects = try call.arguments.map(try model.resolver().logSource)
-            return LogTarget(subjects).map { model.openLogs($0) } ?? []
-        },
+            counts: 0...20,
+            takesOptions: true
+        ) { model, call throws(PromptError) in try model.openLogs(call) },
         Command(
             "describe [KIND] NAME",
             "show an object's details",
@@ -129,8 +127,15 @@ enum ViewCommands {
             call.arguments.isEmpty
                 ? model.openText(.operations) : try ClaimCommands.run(call, in: &model)
         },
-        Command("help", "list all keys and commands") { model, _ throws(PromptError) in
-            model.openHelp(.keysFirst)
+        Command(
+            "help [WORD]",
+            "list all keys and commands, or find an action by your own word for it",
+            arguments: [.text],
+            counts: 0...20,
+            takesOptions: true
+        ) { model, call throws(PromptError) in
+            let query = call.arguments.joined(separator: " ")
+            model.openHelp(query.isEmpty ? .keysFirst : .search(query))
             return []
         },
     ]

@@ -22,7 +22,7 @@ struct UrgentRows: Equatable, Sendable {
     fileprivate var causes: Set<ObjectReference> { Set(objects.filter { $1 == .likelyCause }.keys) }
 }
 
-/// Orders the services, nodes and replicas on the screen by urgency.
+/// Orders the services, stacks, nodes and replicas on the screen by urgency.
 struct UrgencyFeature: ConsoleFeature {
     /// How long a service keeps its position after it improves, so that a crash loop moves no rows.
     private static let holdTime = Duration.seconds(20)
@@ -53,19 +53,28 @@ struct UrgencyFeature: ConsoleFeature {
             model.urgency.slots.update(for: Set(services), in: cluster, now: model.clusterNow)
             model.urgency.areSlotsStale = false
         }
-        orderTable(in: &model)
+        orderTables(in: &model)
         return []
     }
 
-    /// Orders the page's table, which on the dashboard is that of the services.
-    private static func orderTable(in model: inout ConsoleModel) {
-        guard let (kind, old) = model.ofVisibleTables({ ($0.kind, $0.urgent) }).first else {
-            return
+    /// Orders the tables on the screen.
+    private static func orderTables(in model: inout ConsoleModel) {
+        for (kind, old) in model.ofVisibleTables({ ($0.kind, $0.urgent) }) {
+            var new = model.urgency.rows(of: kind)
+            // The keys of a lesson file's solution count the rows in the order of the names.
+            let isSolving = model.lessons.run?.script.isActive == true
+            if isSolving { new.objects = [:] }
+            if new != old { order(kind, from: old, to: new, isSolving: isSolving, in: &model) }
         }
-        var new = model.urgency.rows(of: kind)
-        // The Services view and the keys of a lesson's solution rely on the order of the names.
-        if model.lessons.run != nil || model.surface == .services { new.objects = [:] }
-        guard new != old else { return }
+    }
+
+    private static func order(
+        _ kind: TableKind,
+        from old: UrgentRows?,
+        to new: UrgentRows,
+        isSolving: Bool,
+        in model: inout ConsoleModel
+    ) {
         model.forEachVisibleTable { table, _ in
             guard table.kind == kind else { return }
             table.urgent = new
@@ -78,12 +87,11 @@ struct UrgencyFeature: ConsoleFeature {
         let hasNewCause = !new.causes.isEmpty && new.causes != old?.causes
         model.forEachVisibleTable { table, height in
             // A selection that the user never made must not hide the urgent rows, or take their keys.
+            guard table.kind == kind, !table.hasChosenRow else { return }
             let missesFailure =
                 kind.surface != .tasks && new.hasFailure
                 && table.selection.map { new[$0] > .failing } == true
-            if !table.hasChosenRow,
-                old == nil || hasNewCause || missesFailure || table.index >= height
-            {
+            if old == nil || isSolving || hasNewCause || missesFailure || table.index >= height {
                 table.resetSelection()
             }
         }
@@ -91,7 +99,9 @@ struct UrgencyFeature: ConsoleFeature {
 
     private func rows(of kind: TableKind) -> UrgentRows {
         switch kind {
-        case .nodes: UrgentRows(objects: shown.filter { $0.key.node != nil })
+        case .stacks:
+            UrgentRows(objects: shown.filter { if case .stack = $0.key { true } else { false } })
+        case .nodes, .managers: UrgentRows(objects: shown.filter { $0.key.node != nil })
         case .services: UrgentRows(objects: shown.filter { $0.key.service != nil })
         case .tasks: UrgentRows(objects: shown.filter { $0.key.service != nil }, slots: slots)
         default: UrgentRows()
@@ -112,6 +122,12 @@ struct UrgencyFeature: ConsoleFeature {
             guard let id = problem.subject.reference else { continue }
             let urgency: Urgency = problem.severity == .failure ? .failing : .degraded
             urgencies[id] = problem.followers > 0 ? .likelyCause : urgency
+        }
+        for (object, urgency) in urgencies {
+            guard let stack = object.service.flatMap({ cluster.store.service($0) })?.stack else {
+                continue
+            }
+            urgencies[.stack(stack)] = min(urgency, urgencies[.stack(stack)] ?? .normal)
         }
         return urgencies
     }

@@ -77,8 +77,8 @@ indirect enum Change: Hashable, Sendable {
     case subcommand(SubcommandCall, lines: [LocalizedText] = [], isRisky: Bool = false)
     /// Answers the question of a running subcommand.
     case answer(OperationID, SubcommandQuestion, title: LocalizedText, output: [Line])
-    /// Quits although these operations depend on the console.
-    case quit([LocalizedText])
+    /// Quits although these operations, or a changed demo cluster, depend on the console.
+    case quit([LocalizedText], losesCluster: Bool)
     /// Rewinds the cluster to an earlier moment, undoing everything between then and `asked`.
     ///
     /// If `isForgotten` is set, the saved copy of the discarded history is deleted when the console
@@ -308,7 +308,9 @@ struct DialogContent: Sendable {
         lines.append(Line(message, role))
     }
 
-    mutating func warn(_ message: LocalizedText) { dangers.append([Self.warning(message)]) }
+    mutating func warn(_ message: LocalizedText, isWorst: Bool = false) {
+        dangers.insert([Self.warning(message)], at: isWorst ? 0 : dangers.count)
+    }
 
     static func warning(_ message: LocalizedText) -> Span { Span("▲ " + message.safe, .warn) }
 }

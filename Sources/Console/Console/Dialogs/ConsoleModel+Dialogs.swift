@@ -52,9 +52,14 @@ extension ConsoleModel {
         case .control("o"):
             dialog.showsDetails.toggle()
             dialog.scroll = 0
-        case .escape:
+        case .escape,
+            .character("n") where dialog.takesYesOrNo:
             layer = nil
             return []
+        case .character("y") where dialog.takesYesOrNo:
+            dialog.focus = .accept
+            dialog.keepFocus()
+            return enter(dialog)
         case .up: scroll(&dialog, by: -1)
         case .down: scroll(&dialog, by: 1)
         case .pageUp: scroll(&dialog, by: -5)

@@ -182,12 +182,20 @@ struct Dialog: Sendable {
         }
     }
 
+    /// Whether the field is a number of replicas.
+    var hasCount: Bool {
+        if case .scale? = parts.first?.change.base { hasField } else { false }
+    }
+
+    /// Whether `y` and `n` answer the dialog, because it has no third button and nothing to type.
+    var takesYesOrNo: Bool { !hasField && !hasStrayText && buttons == [.cancel, .accept] }
+
     /// Changes the count of a scale dialog by one, and returns whether the key does that.
     mutating func stepCount(with key: Key, in cluster: ClusterState) -> Bool {
         var steps: [Key: Int] = [.character("+"): 1, .character("-"): -1]
         // The details can be long, so the arrow keys scroll them.
         if !showsDetails { steps.merge([.up: 1, .down: -1]) { $1 } }
-        guard case .scale? = parts.first?.change.base, hasField, !hasStrayText,
+        guard hasCount, !hasStrayText,
             let step = steps[key], let count = Int32(field.text)
         else { return false }
         field = LineEditor("\(max(0, Int(count) + step))", isSelected: true)

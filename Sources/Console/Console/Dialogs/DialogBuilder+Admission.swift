@@ -17,10 +17,12 @@ extension DialogBuilder {
         let plan = contents.plan ?? plan(of: action)
         let accepted = plan.refusals.map(\.override)
         contents.refusal = plan.refusals.first
-        for warning in plan.warnings { contents.warn(warning.text) }
+        for warning in plan.warnings {
+            contents.warn(warning.text, isWorst: warning.worstCase <= .dataLoss)
+        }
         for refusal in plan.refusals where !contents.suggestions.contains(refusal.remedy) {
             contents.needsAcceptance = true
-            contents.warn(refusal.reason)
+            contents.warn(refusal.reason, isWorst: refusal == plan.refusals.first)
             contents.suggestions.append(refusal.remedy)
         }
         switch action {

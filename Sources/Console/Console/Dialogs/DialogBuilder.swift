@@ -114,7 +114,7 @@ struct DialogBuilder {
             subcommandContents(call, lines: lines, isRisky: isRisky)
         case .answer(let id, let question, let title, let output):
             answerContents(id, question, title: title, output: output, input: input)
-        case .quit(let work): quitContents(work)
+        case .quit(let work, let losesCluster): quitContents(work, losesCluster: losesCluster)
         case .branch(let moment, let now, let isForgotten):
             branchContents(moment, now: now, isForgotten: isForgotten)
         }

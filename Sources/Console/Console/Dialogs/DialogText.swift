@@ -32,7 +32,10 @@ struct DialogText {
         let warnings = dialog.showsDetails ? forecast?.warningLines : summary?.risks
         var risks = warnings ?? []
         // A service that waits for its node is worse off than any that the forecast warns about.
-        let position = contents?.awaitedNodes.isEmpty == false ? 0 : risks.count
+        let areDangersWorse =
+            contents?.awaitedNodes.isEmpty == false
+            || summary?.statesOutcome == false && contents?.needsAcceptance == true
+        let position = areDangersWorse ? 0 : risks.count
         risks.insert(contentsOf: contents?.dangers ?? [], at: position)
         risks += (contents?.suggestions ?? []).map { Line($0, .accent) }
         if let choice = contents?.explanation { risks.append(Line(choice)) }

@@ -53,7 +53,8 @@ extension Painter {
         }
         let row = rect.row
         let start = grid.write(label, row: row, column: rect.column, in: rect)
-        let field = Rect(row: row, column: start, rows: 1, columns: rect.endColumn - start)
+        let end = dialog.hasCount ? drawCountButtons(in: rect) : rect.endColumn
+        let field = Rect(row: row, column: start, rows: 1, columns: max(0, end - start))
         hits.add(field.intersection(rect), .button(.field))
         grid.fill(field.intersection(rect), role: .input)
         let (text, cursor) = dialog.field.window(width: field.columns)
@@ -67,6 +68,19 @@ extension Painter {
         if let error = dialog.contents.fieldError, rect.rows > 1 {
             grid.write("✗ " + error.safe, row: row + 1, column: rect.column, role: .bad, in: rect)
         }
+    }
+
+    /// Draws the buttons that change a count at the end of its field, and returns their first column.
+    private mutating func drawCountButtons(in rect: Rect) -> Int {
+        var column = rect.endColumn
+        for symbol: Character in ["+", "-"] {
+            let label = " [ \(symbol) ]".safe
+            column -= label.width
+            grid.write(label, row: rect.row, column: column, role: .accent, in: rect)
+            let area = Rect(row: rect.row, column: column, rows: 1, columns: label.width)
+            hits.add(area.intersection(rect), .count(symbol))
+        }
+        return column
     }
 
     private mutating func drawButtons(_ dialog: Dialog, in rect: Rect) {
@@ -133,7 +147,8 @@ extension Painter {
         }
         let verb = (dialog.chosenAlternative?.verb ?? dialog.contents.verb).localized.lowercased()
         if dialog.contents.needsAcceptance, dialog.focus == .field || !dialog.hasMoved {
-            return "Tab: choose a button · Esc: cancel"
+            return dialog.takesYesOrNo
+                ? "y: \(verb) · n: cancel" : "Tab: choose a button · Esc: cancel"
         }
         if dialog.isUnread, dialog.focus != .cancel { return "Enter twice: \(verb) · Esc: cancel" }
         return switch dialog.focus {

@@ -15,6 +15,8 @@ enum HitTarget: Hashable, Sendable {
     /// A breadcrumb, by the number of screens above it in the stack.
     case crumb(Int)
     case button(Dialog.Focus)
+    /// The button that changes a dialog's replica count as the key `+` or `-` does.
+    case count(Character)
     case menu(Int)
     /// The border between the left and right panes, or between the upper and middle panes.
     case split(DashboardSplit.Border)

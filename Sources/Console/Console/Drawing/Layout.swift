@@ -25,7 +25,8 @@ struct ScreenLayout: Hashable, Sendable {
         showsTimeline: Bool = false,
         lessonRows: Int = 0,
         presenterRows: Int = 0,
-        hasPreview: Bool = false
+        hasPreview: Bool = false,
+        mostListLines: Int? = nil
     ) {
         let isTall = size.rows >= (presenterRows > 0 ? 24 : 16)
         var headerRows = isTall ? 2 : (size.rows >= 5 ? 1 : 0)
@@ -45,7 +46,9 @@ struct ScreenLayout: Hashable, Sendable {
         self.crumbs = crumbs
         self.content = content
         self.footer = footer
-        listRows = hasPreview && content.rows >= 13 ? content.rows * 9 / 20 : content.rows
+        let needed = mostListLines.map { max(PaneLayout.fewestFramedRows, $0 + 2) } ?? .max
+        listRows =
+            hasPreview && content.rows >= 13 ? min(needed, content.rows * 9 / 20) : content.rows
     }
 
     /// Divides the page between a list of this many lines and the details of its selected item.
@@ -86,6 +89,11 @@ extension ConsoleModel {
     var layout: ScreenLayout { layout(for: size) }
 
     func layout(for size: Size) -> ScreenLayout {
+        layout(for: size, runningLines: updateList.runningLines)
+    }
+
+    /// In the Updates view, old rows give their room to the rollout of a running update.
+    func layout(for size: Size, runningLines: Int?) -> ScreenLayout {
         ScreenLayout(
             size: size,
             showsHeader: showsHeader,
@@ -93,7 +101,8 @@ extension ConsoleModel {
             showsTimeline: history.past != nil || replay != nil,
             lessonRows: lessonRows(of: size),
             presenterRows: presenterRows(of: size),
-            hasPreview: updatesPage != nil
+            hasPreview: updatesPage != nil,
+            mostListLines: runningLines
         )
     }
 }

@@ -69,15 +69,25 @@ extension Painter {
         )
     }
 
-    /// Shortens the totals if only that makes room for the headline.
+    /// Shortens the totals, or else omits them, so that the headline is whole.
     private func totalsAndProblems(beside notices: [Line], width: Int) -> ([Line], Line) {
-        let count = problems()
-        for totals in [totals(isShort: false), totals(isShort: true)] {
-            let taken = (totals + notices).filter { !$0.isEmpty }.reduce(0) { $0 + $1.width + 3 }
-            let line = problems(width: width - taken)
-            if line != count { return (totals, line) }
+        let whole = problems(width: .max)
+        func room(beside totals: [Line]) -> Int {
+            width - (totals + notices).filter { !$0.isEmpty }.reduce(0) { $0 + $1.width + 3 }
         }
-        return (totals(isShort: false), count)
+        let forms = [totals(isShort: false), totals(isShort: true)]
+        if let totals = forms.first(where: { room(beside: $0) >= whole.width }) {
+            return (totals, whole)
+        }
+        let line = problems(width: room(beside: []))
+        return line == problems() || isBlind ? (forms[0], problems()) : ([], line)
+    }
+
+    /// Without a quorum, node and task status is not updated.
+    private var isBlind: Bool {
+        guard let cluster = known else { return false }
+        return model.connection == .connected && !cluster.isWithoutSwarm
+            && !cluster.snapshot.managers.hasQuorum
     }
 
     /// Draws the parts in order, skipping any that do not fit.
@@ -163,10 +173,6 @@ extension Painter {
         let (running, desired) = (cluster.runningReplicas, cluster.store.taskTally.desired)
         let isChanging = running < desired && model.findings.problems.isEmpty
         let tasks: StyleRole = isChanging ? .progress : .text
-        // Without a quorum, node and task status is not updated.
-        let isBlind =
-            model.connection == .connected && !cluster.isWithoutSwarm
-            && !cluster.snapshot.managers.hasQuorum
         let caution = isBlind ? [Line("LAST KNOWN:", .bad)] : []
         var nodeCount = Span("\(cluster.readyNodes)/\(total) ready")
         var taskCount = Span("\(running)/\(desired) running", tasks)
@@ -429,9 +435,9 @@ extension Painter {
         placeCursor(row: rect.row, column: field.column + cursor)
         if let error = prompt.error?.safe {
             if end + 2 + error.width <= rect.endColumn {
-                grid.write("  " + error, row: rect.row, column: end, role: .bad, in: field)
+                grid.write("  " + error, row: rect.row, column: end, role: .warn, in: field)
             } else {
-                drawAbove(rect, Line(error, .bad).wrapped(toWidth: max(1, rect.columns - 2)))
+                drawAbove(rect, Line(error, .warn).wrapped(toWidth: max(1, rect.columns - 2)))
             }
         } else if !prompt.candidates.isEmpty {
             let message = prompt.candidates.joined(separator: "  ").safe
@@ -456,7 +462,9 @@ extension Painter {
 
     /// Returns the usage of the command being typed, once its name is recognized.
     private func usage(of prompt: Prompt) -> SafeText? {
-        let arguments = SharedName.resolved(CommandArguments.split(prompt.editor.text))
+        let arguments = SharedName.resolved(
+            CommandArguments.split(PromptSpelling.withoutProgram(prompt.editor.text))
+        )
         guard let first = arguments.first, let command = try? CommandRegistry.command(first) else {
             return nil
         }

@@ -26,7 +26,7 @@ struct DialogSummary {
 
     /// Whether the first risk is the outcome, so that no verdict has to precede it.
     var statesOutcome: Bool {
-        warnings.contains { $0.harm != .other }
+        warnings.contains { $0.worstCase != .other }
             || contents?.awaitedNodes.isEmpty == false
     }
 
@@ -64,13 +64,9 @@ struct DialogSummary {
         } else if let down = ForecastResponse.aboutDownServices(forecast) {
             message = "\(down.role == .ok ? "✓" : "▲") \(down.text)."
             role = down.role
-        } else if risks > 0, forecast.replicas.isEmpty {
-            guard contents.dangers.isEmpty, warnings.allSatisfy({ $0.kind == .quorum }) else {
-                return nil
-            }
-            (message, role) = ("✓ No tasks are affected.", .ok)
         } else if risks > 0 {
-            (message, role) = ("▲ No downtime, but \(Amount.count(risks, "warning")):", .warn)
+            // Good news must not come before a warning.
+            return nil
         } else if text.ending(forecast).spans.first?.role != .ok {
             return unindented(text.ending(forecast))
         } else if forecast.replicas.isEmpty {
@@ -98,8 +94,8 @@ struct DialogSummary {
     var risks: [Line] {
         guard text.entry.forecast != nil else { return text.warningLines + text.problem }
         var warnings = warnings
-        let outcome = verdict == nil ? warnings.map(\.harm).filter { $0 != .other }.min() : nil
-        warnings = warnings.filter { $0.harm == outcome } + warnings.filter { $0.harm != outcome }
+        let outcome = verdict == nil ? warnings.map(\.worstCase).filter { $0 != .other }.min() : nil
+        warnings = warnings.movingToEnd { $0.worstCase != outcome }
         let byCause = Dictionary(grouping: warnings, by: \.cause)
         var lines = warnings.compactMap { warning -> Line? in
             let alike = byCause[warning.cause] ?? []
@@ -188,4 +184,9 @@ struct DialogSummary {
         ]
         return counts.filter { $0.0 > 0 }.map { $0.1($0.0).localized }.joined(separator: ", ")
     }
+}
+
+extension Risk {
+    /// The harm by which a dialog orders its warnings, including one that no forecast can show.
+    var worstCase: Harm { cause == .secondWriter ? .dataLoss : harm }
 }

@@ -94,6 +94,9 @@ final class Action: Sendable {
         .images, .objects,
     ]
 
+    /// Whether the action only moves the cursor or scrolls, so that menus leave it out.
+    var isMovement: Bool { contexts.contains(.list) || contexts.contains(.pager) }
+
     /// Returns a copy with the user's keys.
     func rebound(to keys: [Key]) -> Action {
         Action(

@@ -1,3 +1,4 @@
+import Basics
 import ClusterSession
 import Localization
 import Operations
@@ -40,6 +41,7 @@ struct ActionContext: Sendable {
     var subcommand: SubcommandRun?
     var maintenanceStatus: MaintenanceStatus?
     var problem: ProblemList.Row?
+    var loggedService: ServiceID?
 
     /// The reason that all changes are currently blocked, or `nil` if changes are allowed.
     var stallReason: LocalizedText? { stallReason(needsQuorum: true) }

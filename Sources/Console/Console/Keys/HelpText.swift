@@ -27,6 +27,29 @@ enum HelpText {
         return lines
     }
 
+    /// Returns the results of a search.
+    static func lines(of search: HelpSearch, width: Int) -> [Line] {
+        let names = search.terms.filter(\.isCommand).map { ":" + $0.name }
+        let isEmpty = names.isEmpty && search.commands.isEmpty && search.actions.isEmpty
+        var title = Line(
+            isEmpty
+                ? "No results for \(search.query); ^a lists all commands and keys"
+                : "Results for \(search.query)",
+            .title
+        )
+        if !names.isEmpty { title += Span("  " + names.joined(separator: "  "), .key) }
+        var lines = title.wrapped(toWidth: width)
+        lines += search.commands.flatMap {
+            line($0).wrapped(toWidth: width, indent: commandWidth + 2)
+        }
+        if !search.actions.isEmpty { lines += [Line(), Line("Keys", .heading)] }
+        return lines
+            + search.actions.flatMap { action in
+                let screen = action.contexts.first?.title.localized ?? ""
+                return line(action, on: screen).wrapped(toWidth: width, indent: keyWidth + 2)
+            }
+    }
+
     /// Returns one screen with the keys that are specific to a screen, and the ways to find the rest.
     static func summary(
         for surface: ScreenKind,
@@ -36,7 +59,7 @@ enum HelpText {
     ) -> [Line] {
         let general = ["command", "menu", "back", "commands"]
         let own = keymap.actions(on: surface).filter {
-            !$0.keys.isEmpty && !$0.contexts.contains(.list) && !$0.contexts.contains(.global)
+            !$0.keys.isEmpty && !$0.isMovement && !$0.contexts.contains(.global)
                 && !$0.contexts.contains(.views) && !hidden.contains($0.id)
         }
         let columns = max(1, min(2, size.columns / 38))
@@ -59,7 +82,15 @@ enum HelpText {
         }
         return basics + [Line("Keys on this screen: \(word: surface.title)", .title)]
             + grid(Array(shown))
-            + [Line()] + grid(always)
+            + [more(own.count - shown.count, keymap).truncated(toWidth: size.columns)]
+            + grid(always)
+    }
+
+    private static func more(_ count: Int, _ keymap: Keymap) -> Line {
+        let search = Line(":help WORD finds an action, such as :help reboot", .dim)
+        guard count > 0 else { return Line(" ".safe) + search }
+        return Line(" ".safe) + Line("\(count) more keys: \(keymap.text(for: "commands"))", .accent)
+            + Line(" · ".safe, .dim) + search
     }
 
     /// Returns the views, the four main actions and the way to quit.
@@ -104,11 +135,13 @@ enum HelpText {
         var lines: [Line] = []
         var listed: Set<String> = []
         var lastTitle = ""
-        let working = Set(keymap.actions(on: surface).map(\.id))
+        // A screen can have taken some of the keys of a borrowed action.
+        let working = Dictionary(keymap.actions(on: surface).map { ($0.id, $0) }) { first, _ in
+            first
+        }
         for context in (surface.contexts + surface.borrowedContexts).reversed() {
-            let actions = keymap.all.filter {
-                $0.contexts.contains(context) && working.contains($0.id)
-                    && listed.insert($0.id).inserted
+            let actions = keymap.all.compactMap { working[$0.id] }.filter {
+                $0.contexts.contains(context) && listed.insert($0.id).inserted
             }
             guard !actions.isEmpty else { continue }
             // Consecutive groups with the same title share one heading.
@@ -117,16 +150,17 @@ enum HelpText {
                 lines.append(Line(context.title.localized, .heading))
             }
             lastTitle = context.title
-            lines += actions.map(line)
+            lines += actions.map { line($0) }
         }
         return [Line("Keys on this screen: \(word: surface.title)", .title)] + lines
     }
 
-    private static func line(_ action: Action) -> Line {
+    private static func line(_ action: Action, on screen: String? = nil) -> Line {
         let keys = action.keys.map(\.description).joined(separator: " ").safe
         var line: Line = [
             Span("  " + column(keys, keyWidth), .key), Span(action.title, .text),
         ]
+        if let screen { line += Span(" (\(screen))".safe, .dim) }
         if action.risk != .none {
             line += Span(
                 action.risk == .destroy ? "  ✗ asks to confirm" : "  ▲ can change the cluster",
@@ -142,16 +176,29 @@ enum HelpText {
         text + SafeText.space.repeated(max(2, width - text.width))
     }
 
+    /// The commands by task.
+    ///
+    /// Those without a term are about the console, which is the last topic.
     private static var commandLines: [Line] {
-        [Line("Commands (press : first)", .title)]
-            + CommandRegistry.all.map { command in
-                var line: Line = [
-                    Span("  " + column(command.shownUsage.safe, commandWidth), .key),
-                    Span(command.summary, .text),
-                ]
-                if !command.docker.isEmpty { line += Span("   $ " + command.docker, .dim) }
-                return line
+        var lines = [Line("Commands (press : first)", .title)]
+        var listed: Set<String> = []
+        for topic in CommandTerm.topics {
+            let rest = topic.title == CommandTerm.topics.last?.title ? CommandRegistry.all : []
+            let commands = (topic.terms.compactMap(\.command) + rest).filter {
+                listed.insert($0.name).inserted
             }
+            lines += [Line(topic.title, .heading)] + commands.map(line)
+        }
+        return lines
+    }
+
+    private static func line(_ command: Command) -> Line {
+        var line: Line = [
+            Span("  " + column(command.shownUsage.safe, commandWidth), .key),
+            Span(command.summary, .text),
+        ]
+        if !command.docker.isEmpty { line += Span("   $ " + command.docker, .dim) }
+        return line
     }
 }
 

@@ -43,6 +43,7 @@ package struct Keymap: Sendable {
         "node.whatIf": .character("w"), "text.reveal": .character("x"),
         "logs.level": .character("!"), "logs.raw": .character("r"),
         "logs.nextError": .character("e"), "logs.previousError": .character("E"),
+        "logs.why": .character("W"), "logs.rollback": .control("l"),
     ]
 
     /// The default key bindings.
@@ -94,7 +95,11 @@ package struct Keymap: Sendable {
         let groups = surface.borrowedContexts
         if groups.isEmpty { return [] }
         let taken = Set(own.flatMap(\.keys))
-        return all.filter { $0.works(in: groups) && taken.isDisjoint(with: $0.keys) }
+        return all.filter { $0.works(in: groups) }.compactMap { action in
+            let free = action.keys.filter { !taken.contains($0) }
+            if free == action.keys { return action }
+            return free.isEmpty ? nil : action.rebound(to: free)
+        }
     }
 
     /// Returns a screen's actions, the main ones first.

@@ -20,6 +20,24 @@ enum ListActions {
         Action("bottom", "Go to the bottom", keys: [.end, .character("G")], in: [.list]) {
             $0.move(.bottom)
         },
+        Action("pager.down", "Page down", keys: [.character(" "), .character("f")], in: [.pager]) {
+            $0.move(.pages(1))
+        },
+        Action("pager.up", "Page up", keys: [.character("b")], in: [.pager]) {
+            $0.move(.pages(-1))
+        },
+        Action(
+            "pager.halfDown",
+            "Half a page down",
+            keys: [.control("d"), .character("d")],
+            in: [.pager]
+        ) { $0.move(.rows($0.layout.textHeight / 2)) },
+        Action(
+            "pager.halfUp",
+            "Half a page up",
+            keys: [.control("u"), .character("u")],
+            in: [.pager]
+        ) { $0.move(.rows(-$0.layout.textHeight / 2)) },
     ]
 }
 

@@ -12,8 +12,16 @@ extension ActionContext {
         switch surface {
         case .updates: (nextSteps + ["service.rollback", "service.logs", "why"]).uniqued()
         case .checks: ["problem.logs", "problem.why"] + nextSteps
+        case .logs: isLoggedServiceFailing ? ["logs.why", "logs.rollback"] : []
         default: nextSteps
         }
+    }
+
+    private var isLoggedServiceFailing: Bool {
+        guard let cluster, let service = loggedService.flatMap({ cluster.store.service($0) }) else {
+            return false
+        }
+        return cluster.diagnosis(of: service).hasProblem
     }
 
     /// The suggested action IDs, most useful first.

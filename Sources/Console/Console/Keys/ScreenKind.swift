@@ -2,7 +2,7 @@
 ///
 /// Each screen uses several groups.
 enum KeyGroup: String, Hashable, Sendable, CaseIterable {
-    case global, list, table
+    case global, list, pager, table
     case nodes, services, service, tasks, stacks, stack, networks, configs, secrets, volumes, images
     case objects
     case dashboard, map, events, logPane
@@ -25,14 +25,14 @@ enum ScreenKind: String, Hashable, Sendable, CaseIterable {
     /// The log view uses the digits for its time ranges.
     var contexts: [KeyGroup] { self == .logs ? ownContexts : [.views] + ownContexts }
 
-    /// The groups of the selected object, whose keys work unless the screen has its own use for them.
+    /// The groups of the pager or of the selected object, whose keys work unless the screen has its own use for them.
     ///
     /// They cause no conflicts, so the bindings that an earlier release accepted stay valid.
     var borrowedContexts: [KeyGroup] {
         switch self {
         case .updates, .checks: [.objects, .service, .services]
         case .stackUpdates: [.objects, .stacks, .stack]
-        default: []
+        default: self == .logs || ownContexts.contains(.text) ? [.pager] : []
         }
     }
 

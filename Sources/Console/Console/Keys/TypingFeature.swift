@@ -54,10 +54,12 @@ extension ConsoleModel {
         layer = .dialog(dialog)
     }
 
-    /// Opens the prompt with a pasted docker command, and returns whether the text is one.
-    mutating func openPrompt(withDocker text: SafeText) -> Bool {
+    /// Opens the prompt with a pasted docker or skep command, and returns whether the text is one.
+    mutating func openPrompt(withCommand text: SafeText) -> Bool {
         let line = text.string.drop { " $:".contains($0) }.trimmingPrefix("sudo ")
-        guard layer == nil, line.hasPrefix("docker ") else { return false }
+        guard layer == nil, line.hasPrefix("docker ") || line.hasPrefix("skep ") else {
+            return false
+        }
         openPrompt(.command, text: String(line))
         return true
     }

@@ -134,12 +134,7 @@ extension ConsoleModel {
         guard lessons.run != nil else { return [] }
         var effects: [ConsoleEffect] = []
         if let due = lessons.run?.due, now >= due { effects += followLesson() }
-        let isTyping: Bool =
-            switch layer {
-            case .prompt: true
-            case .dialog(let dialog): dialog.focus == .field
-            default: false
-            }
+        let isTyping = takesText
         let speed = cluster?.snapshot.clock.speed ?? 1
         let (time, isSettled) = (now, hasSettled)
         let key = lessons.run?.script.take(

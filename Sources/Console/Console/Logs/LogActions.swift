@@ -1,3 +1,7 @@
+import Basics
+import Operations
+import SwarmModel
+import Reports
 import Cells
 import Localization
 
@@ -122,7 +126,37 @@ enum LogActions {
                 in: [.logs],
                 docker: "docker service logs TASK"
             ) { $0.openPreviousLogs() },
+            Action(
+                "logs.why",
+                "Explain the state of the service",
+                hint: "why",
+                keys: [.character("W")],
+                in: [.logs],
+                docker: "skep why SERVICE",
+                rejection: withoutService,
+                perform: { model in
+                    guard let cluster = model.cluster, let id = model.loggedService else {
+                        return []
+                    }
+                    return model.openWhy(cluster.openQuestion(about: id))
+                }
+            ),
+            Action(
+                "logs.rollback",
+                "Roll back to the previous good release",
+                hint: "rollback",
+                keys: [.control("l")],
+                in: [.logs],
+                risk: .change,
+                docker: "skep rollout undo SERVICE",
+                rejection: withoutService,
+                perform: { model in model.loggedService.map { model.ask(.rollback($0)) } ?? [] }
+            ),
         ] + spans
+
+    @Sendable private static func withoutService(_ context: ActionContext) -> LocalizedText? {
+        context.loggedService == nil ? "open the log of one service first" : nil
+    }
 
     private static let spans = LogSpan.allCases.map { span in
         Action(

@@ -273,6 +273,7 @@ extension ConsoleModel {
     // MARK: - Searching
 
     mutating func search(_ text: String) {
+        if surface == .help, !text.isEmpty, !text.hasPrefix("-r ") { openHelp(.search(text)) }
         switch pages.top.body {
         case .logs(var page):
             page.view.searchText = text
@@ -319,8 +320,11 @@ extension ConsoleModel {
         return []
     }
 
-    mutating func openLogs(_ target: LogTarget, since: Moment? = nil) -> [ConsoleEffect] {
+    mutating func openLogs(_ target: LogTarget, since: Moment? = nil, times: LogTimes = .none)
+        -> [ConsoleEffect]
+    {
         var page = LogsPage(target: target)
+        page.view.times = times
         page.since = since
         page.view.until = history.past?.moment
         return open(.logs(page))

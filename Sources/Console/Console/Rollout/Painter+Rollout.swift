@@ -176,11 +176,17 @@ extension Painter {
         let attempts = row.slot.failures + (row.slot.new?.hasFailed == true ? 0 : 1)
         let tries: LocalizedText = attempts > 1 ? " (\(attempts) attempts)" : ""
         let service = reading.tracker.service.id
+        let isLoop =
+            model.cluster?.restarts.contains(row.slot.slot, of: service, at: reading.now) == true
         switch row.state {
         case .untouched where !reading.isActive: return idleText(for: row.slot, reading)
-        case .done
-        where model.cluster?.restarts.contains(row.slot.slot, of: service, at: reading.now) == true:
-            return ("restarting repeatedly", .bad)
+        case .done where isLoop, .held where isLoop:
+            return (LocalizedText(named: "restarting"), .bad)
+        case .failed(let reason) where isLoop:
+            return (
+                LocalizedText(named: "restarting: " + reason.trimmingPrefix("task: non-zero ")),
+                .bad
+            )
         case .untouched where !row.slot.runsOld: return ("queued, not running", .warn)
         case .untouched:
             return (

@@ -38,7 +38,8 @@ struct RolloutStatus {
         // The tasks of a crash loop are running at times, but they do not serve.
         let isCrashing = diagnosis.tasks == .restarting && diagnosis.taskHealth == .failing
         if diagnosis.taskHealth >= .degraded, diagnosis.counts.present == 0 || isCrashing {
-            word = "\(word), SERVICE DOWN"
+            word =
+                isCrashing ? "\(word), \(diagnosis.taskWord.uppercased())" : "\(word), SERVICE DOWN"
             role = .bad
         } else if diagnosis.hasProblem, role != .bad, isFinished || kind == .creation {
             word = "\(word), \(diagnosis.status.word.uppercased())"

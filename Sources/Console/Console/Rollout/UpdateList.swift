@@ -28,6 +28,8 @@ struct UpdateList {
     private(set) var items: [Item] = []
     /// Whether a line can change without a change to the cluster.
     private(set) var isInProgress = false
+    /// The number of lines up to the end of the running updates, or `nil` if none is running.
+    private(set) var runningLines: Int?
 
     init(of cluster: ClusterState, in model: ConsoleModel, width: Int) {
         let groups = Self.groups(of: cluster, in: model)
@@ -35,6 +37,7 @@ struct UpdateList {
         var texts = UpdateRow.lines(of: rows, width: width - 2)[...]
         isInProgress = rows.contains { $0.status.role == .progress }
         for group in groups {
+            let isRunning = group.rows.contains { $0.status.role == .progress }
             if let stack = group.stack {
                 items.append(Item(line: lines.count, subject: .stack(stack), urgency: .normal))
             }
@@ -50,6 +53,11 @@ struct UpdateList {
                     )
                 }
                 lines.append(Line("  ".safe) + texts.removeFirst())
+                // The finished rows of a running deployment are part of its progress.
+                let isPart = group.stack != nil && isRunning
+                if isInProgress, isPart || model.urgency(of: row) < .normal {
+                    runningLines = lines.count
+                }
             }
         }
         if groups.isEmpty { lines = [Line("No service was updated in the last 24 hours.", .dim)] }

@@ -29,6 +29,10 @@ struct UpdateListFeature: ConsoleFeature {
     private static let settlingTime = Duration.milliseconds(300)
 
     private(set) var items: [UpdateList.Item] = []
+    /// The number of lines up to the end of the running updates, or `nil` if none is running.
+    private(set) var runningLines: Int?
+    /// The service that was updating or failing while it was selected.
+    private var followed: ObjectReference?
     /// The time at which the selection counts as settled, or `nil` if it does.
     private(set) var settlesAt: WallTime?
     private var form: Form?
@@ -69,10 +73,9 @@ struct UpdateListFeature: ConsoleFeature {
         from cluster: ClusterState,
         in model: ConsoleModel
     ) {
-        let layout = model.layout
         let form = Form(
             page: model.pages.top.number,
-            width: layout.logArea.columns,
+            width: model.layout.logArea.columns,
             language: model.settings.language
         )
         let content = Content(
@@ -96,16 +99,22 @@ struct UpdateListFeature: ConsoleFeature {
         builtAt = model.now
         due = list.isInProgress && isTimePassing ? model.now + Self.interval : nil
         items = list.items
+        runningLines = list.runningLines
 
         let key = page.selectedKey
         page.show(list.lines, rows: .init(lines: items.map(\.line), keys: items.map(\.key)))
-        let isChosen = page.hasChosenRow || model.layer != nil
-        if let row = row(after: items.first { $0.key == key }, isChosen: isChosen) {
-            page.moveCursor(to: row, height: layout.textHeight)
+        let selected = items.first { $0.key == key }
+        let isChosen = page.hasChosenRow || model.layer != nil || selected?.subject == followed
+        if let row = row(after: selected, isChosen: isChosen) {
+            page.moveCursor(
+                to: row,
+                height: model.layout(for: model.size, runningLines: runningLines).textHeight
+            )
         }
+        if let item = item(on: page), item.urgency < .normal { followed = item.subject }
     }
 
-    /// Keeps the selected item, unless the user has not chosen it and another one is more urgent.
+    /// Keeps the selected item, unless the user has neither chosen nor followed it and another one is more urgent.
     private func row(after selected: UpdateList.Item?, isChosen: Bool) -> Int? {
         guard let first = items.first(where: { $0.subject.service != nil }) else { return nil }
         guard let selected, isChosen || selected.urgency <= first.urgency else { return first.line }

@@ -10,7 +10,7 @@ import SwarmStore
 /// A service's latest update on one line, for lists of updates.
 struct UpdateRow {
     private static let barWidth = 10
-    /// The bar gives way to this much of a cause.
+    /// The versions give way to this much of a cause.
     private static let leastDetail = 16
 
     /// The service, unless a deployment has yet to create it.
@@ -46,7 +46,7 @@ struct UpdateRow {
             count = "\(counts.serving)/\(counts.desired)".safe
         }
 
-        if let cause = diagnosis.briefCause {
+        if let cause = diagnosis.briefCause(among: model.findings.causes) {
             detail = Line(cause, status.role)
         } else if let errors = model.errorSample.errors[service.id], errors.isWarning {
             detail = Line(errors.rates ?? "", .warn)
@@ -81,21 +81,27 @@ struct UpdateRow {
 
     /// Aligns the rows in columns.
     static func lines(of rows: [UpdateRow], width: Int) -> [Line] {
-        let versions = rows.map { $0.versions(width: width / 4) }
         let nameWidth = min(width / 3, rows.map(\.name.width).max() ?? 0)
-        let versionWidth = versions.map(\.width).max() ?? 0
         let countWidth = rows.map(\.count.width).max() ?? 0
-        let verdictWidths = rows.map { row in
-            row.status.span.text.width + (row.status.hasProblem ? leastDetail : 0)
-        }
         let gaps = 9
-        let needed = nameWidth + versionWidth + countWidth + (verdictWidths.max() ?? 0) + gaps
+        /// The width that is left for the versions and the bar beside this much of each cause.
+        func room(besideCause limit: Int) -> Int {
+            let verdicts = rows.map { row in
+                row.status.span.text.width
+                    + (row.status.hasProblem ? min(limit, row.detail.width) : 0)
+            }
+            return width - nameWidth - countWidth - (verdicts.max() ?? 0) - gaps
+        }
+        let versionRoom = max(width / 4, room(besideCause: leastDetail))
+        let versions = rows.map { $0.versions(width: versionRoom) }
+        let versionWidth = versions.map(\.width).max() ?? 0
+        let showsBar = versionWidth + barWidth <= room(besideCause: .max)
         return zip(rows, versions).map { row, versions in
             var line = Line(
                 row.name.shortenedName(toWidth: nameWidth).padded(toWidth: nameWidth + 2)
             )
             line += Span(versions.padded(toWidth: versionWidth + 2), .accent)
-            if needed + barWidth <= width { line = line + row.bar + Line(" ".safe) }
+            if showsBar { line = line + row.bar + Line(" ".safe) }
             line += Span(row.count.padded(toWidth: countWidth, alignment: .trailing) + "  ")
             line += row.status.span
             let whole = line + Line("  ".safe) + row.detail

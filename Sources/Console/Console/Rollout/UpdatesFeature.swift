@@ -12,6 +12,7 @@ struct UpdatesFeature: ConsoleFeature {
     private struct Reading: Equatable {
         let revision: UInt64
         let page: Int
+        let selection: ObjectReference?
     }
 
     private var services: [ServiceID: (version: UInt64, update: LatestUpdate?)] = [:]
@@ -25,7 +26,11 @@ struct UpdatesFeature: ConsoleFeature {
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         if case .rewound = event { model.updates = Self() }
         guard case .sync = event, let cluster = model.shownCluster else { return [] }
-        let reading = Reading(revision: cluster.revision, page: model.pages.top.number)
+        let reading = Reading(
+            revision: cluster.revision,
+            page: model.pages.top.number,
+            selection: model.surface == .services ? model.selection : nil
+        )
         guard reading != model.updates.reading else { return [] }
         model.updates.reading = reading
         let rollouts = model.shownRollouts
@@ -49,6 +54,7 @@ struct UpdatesFeature: ConsoleFeature {
             model.shownRollouts.trackers.filter { $1.state?.isActive == true }.map {
                 .service($0.key)
             }
+        case .table where model.surface == .services: [model.selection].compactMap(\.self)
         case .text, .table, .logs: []
         }
     }

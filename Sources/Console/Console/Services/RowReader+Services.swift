@@ -61,7 +61,7 @@ extension RowReader {
     /// Returns the cause of a service's problem, or the progress of its update.
     func note(about service: Service) -> CellText {
         let diagnosis = diagnosis(of: service)
-        if let cause = diagnosis.briefCause {
+        if let cause = diagnosis.briefCause(among: causes) {
             return CellText(cause.safe, diagnosis.hasProblem ? diagnosis.status.role : .warn)
         }
         guard let tracker = diagnosis.rollout else {
@@ -112,4 +112,11 @@ extension TableKind {
         id,
         age,
     ]
+}
+
+extension ServiceDiagnosis {
+    /// Prefers what the findings reveal to Swarm's own error, which is often only an exit code.
+    func briefCause(among causes: [ServiceID: LocalizedText]) -> LocalizedText? {
+        briefCause.map { operationFinding?.severity == .failure ? $0 : causes[service.id] ?? $0 }
+    }
 }

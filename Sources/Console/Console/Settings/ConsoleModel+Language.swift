@@ -25,20 +25,28 @@ extension ConsoleModel {
             }
             let (surface, area) = (surface(of: pages.path[index - 1]), layout.logArea)
             page.lines =
-                page.help == .summary
-                ? HelpText.summary(
-                    for: surface,
-                    keymap: settings.keymap,
-                    hiding: unavailableActions(onPage: index - 1),
-                    size: Size(columns: area.columns, rows: area.rows)
-                )
-                : HelpText.lines(
-                    for: surface,
-                    commandsFirst: page.help == .commandsFirst,
-                    version: settings.version,
-                    keymap: settings.keymap,
-                    width: area.columns
-                )
+                switch page.help {
+                case .summary:
+                    HelpText.summary(
+                        for: surface,
+                        keymap: settings.keymap,
+                        hiding: unavailableActions(onPage: index - 1),
+                        size: Size(columns: area.columns, rows: area.rows)
+                    )
+                case .keysFirst, .commandsFirst:
+                    HelpText.lines(
+                        for: surface,
+                        commandsFirst: page.help == .commandsFirst,
+                        version: settings.version,
+                        keymap: settings.keymap,
+                        width: area.columns
+                    )
+                case .search(let query):
+                    HelpText.lines(
+                        of: HelpSearch(query, keymap: settings.keymap),
+                        width: area.columns
+                    )
+                }
             pages.path[index].body = .text(page)
         }
     }

@@ -48,6 +48,8 @@ package enum SubcommandReport: Sendable {
     case services([ServiceWatch])
     /// A line from the user's command of a maintenance.
     case commandOutput(SafeText)
+    /// An argument is invalid, or names nothing in the cluster.
+    case rejected(SafeText)
     case ended(Int32)
 }
 

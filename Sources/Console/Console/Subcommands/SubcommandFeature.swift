@@ -35,6 +35,7 @@ struct SubcommandRun: Sendable {
         // The board shows the steps from the plan.
         case .line(_, isWarning: false) where plan != nil: break
         case .line(let text, let isWarning): lines.append(Line(text, isWarning ? .warn : .text))
+        case .rejected(let text): lines.append(Line(text, .warn))
         case .commandOutput(let text): lines.append(Line("  " + text))
         case .status(let text, let done):
             status = text
@@ -154,6 +155,9 @@ extension ConsoleModel {
         defer { refreshText() }
         guard let run = subcommands[id] else { return }
         switch report {
+        case .rejected(let hint)
+        where shownSubcommand?.id == id && layer == nil && run.lines.count == 1:
+            returnToPrompt(from: id, hint)
         case .question(.some)
         where run.call.isMaintenance ? shownMaintenance == nil : shownSubcommand?.id != id:
             toast("\(run.call.title) waits for you; see :operations", .warning)
@@ -178,6 +182,18 @@ extension ConsoleModel {
             }
         default: break
         }
+    }
+
+    /// Gives a mistyped line back to the user, and leaves no failed operation behind.
+    private mutating func returnToPrompt(from id: OperationID, _ hint: SafeText) {
+        guard let origin = operations[id]?.origin.string, origin.hasPrefix(":") else { return }
+        operations.remove(id)
+        subcommands.runs.removeAll { $0.id == id }
+        _ = pages.pop()
+        arrive()
+        var prompt = Prompt(.command, text: String(origin.dropFirst()))
+        prompt.error = hint.string
+        layer = .prompt(prompt)
     }
 
     /// Opens the dialog of a new question, and cancels a subcommand whose dialog was dismissed.

@@ -25,9 +25,22 @@ enum Subcommands {
         "upgrade", "wait", "what-if", "why",
     ]
     static let withoutScreen = ["plan", "set", "wait"]
+    /// These take over the terminal or change the installation.
+    static let onlyInShell = ["completion", "completions", "record", "replay", "serve", "watch"]
 
     static func contains(_ words: [String], in names: [String] = changing + reading) -> Bool {
         [1, 2].contains { names.contains(words.prefix($0).joined(separator: " ")) }
+    }
+
+    /// Returns the words that run a typed command in a shell, or `nil` if only the console has it.
+    static func shellWords(of typed: [String]) -> [String]? {
+        if contains(typed) { return typed }
+        let arguments = SharedName.resolved(typed)
+        guard let command = arguments.first.flatMap({ try? CommandRegistry.command($0) }) else {
+            return nil
+        }
+        let words = (command.sharedName?.words ?? [command.name]) + arguments.dropFirst()
+        return contains(words) ? words : nil
     }
 }
 

@@ -51,6 +51,7 @@ struct Column: Sendable {
     var label: SafeText?
 
     var heading: SafeText { (label ?? title).localized }
+    var leastFlexibleWidth: Int { heading.width + 6 }
 
     init(
         _ id: ColumnID,

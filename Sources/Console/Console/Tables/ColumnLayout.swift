@@ -61,7 +61,7 @@ struct ColumnLayout {
         }
         func minimum(_ index: Int) -> Int {
             columns[index].isFlexible
-                ? min(widths[index], columns[index].heading.width + 6) : widths[index]
+                ? min(widths[index], columns[index].leastFlexibleWidth) : widths[index]
         }
         /// The width that the flexible columns need to show their text in full.
         func shortfall() -> Int {

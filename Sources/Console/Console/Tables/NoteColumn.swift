@@ -10,6 +10,8 @@ struct NoteColumn: Equatable, Sendable {
     /// A table this wide keeps all the earlier columns.
     private static let wideTable = 100
     private static let imageWidth = 20
+    /// The last rank before the optional columns.
+    private static let gaugeRank = ColumnLayout.optionalRank - 1
 
     let title: SafeText
     /// The column that it follows.
@@ -23,20 +25,25 @@ struct NoteColumn: Equatable, Sendable {
         else { return }
         var room = width
         for (index, column) in columns[...last].enumerated() {
-            columns[index].rank = min(column.rank, ColumnLayout.optionalRank - 1)
+            columns[index].rank = min(column.rank, Self.gaugeRank)
+            // On a narrow screen, gauges and totals stay only if the note leaves room for them.
+            if width < Self.wideTable, column.id.isUsage || [.cpus, .memory].contains(column.id) {
+                columns[index].rank = Self.gaugeRank
+                continue
+            }
             let texts = rows.map { $0[index].text }
             if width >= Self.wideTable { columns[index].usualValue = nil }
             if texts.allSatisfy({ $0 == columns[index].usualValue }) { continue }
             let content = min(column.maximum, ColumnLayout.contentWidth(of: index, in: rows))
             room -= max(column.heading.width + 1, content) + ColumnLayout.gap
         }
-        if width >= Self.wideTable, predecessor == .status,
+        if predecessor == .status,
             let image = columns.firstIndex(where: { $0.id == .image })
         {
             // The release matters most when a service has a problem.
-            let needed =
-                min(rows.map { $0[image].text.width }.max() ?? 0, Self.imageWidth)
-                + ColumnLayout.gap
+            let limit =
+                width >= Self.wideTable ? Self.imageWidth : columns[image].leastFlexibleWidth
+            let needed = min(rows.map { $0[image].text.width }.max() ?? 0, limit) + ColumnLayout.gap
             if image > last {
                 room -= needed
                 columns[image].rank = columns[last].rank
@@ -44,7 +51,12 @@ struct NoteColumn: Equatable, Sendable {
         }
         let maximum = min(max(room, Self.widths.lowerBound), Self.widths.upperBound)
         columns.insert(
-            Column(.note, title, maximum: maximum, rank: columns[last].rank),
+            Column(
+                .note,
+                title,
+                maximum: maximum,
+                rank: min(columns[last].rank, Self.gaugeRank - 1)
+            ),
             at: last + 1
         )
         for index in rows.indices { rows[index].insert(cells[index], at: last + 1) }

@@ -169,6 +169,7 @@ extension Painter {
             usage: model.usage.history
         ).reading(table.kind)
         reader.failingSlots = table.urgent?.slots
+        reader.causes = model.findings.causes
         let body = pane.tableBody
         var rows = entries.map { cells(of: $0, columns: columns, reader: reader) }
         var columns = columns

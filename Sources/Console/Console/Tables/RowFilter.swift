@@ -4,28 +4,36 @@ import SwarmModel
 
 /// A table filter that the user typed.
 ///
-/// Each word must occur in some column of a row. Age columns are ignored because they keep
-/// changing. `-r` takes a regular expression and `-f wds` a fuzzy pattern, and both must match
-/// within one column. `-l key=value` matches labels, as do `-l key`, `-l key!=value` and
-/// comma-separated lists. A leading `!` inverts the filter.
+/// Words have the syntax of a ``LogFilter``: `word`, `a|b`, `!word` and `-r PATTERN`. Each must match
+/// in some column, except for ages, which keep changing.
+///
+/// A flag at the start takes the whole rest, and a `!` before it inverts the filter. `-r` takes a
+/// regular expression and `-f wds` a fuzzy pattern. `-l key=value` matches labels, as do `-l key`,
+/// `-l key!=value` and comma-separated lists.
 struct RowFilter: Hashable, Sendable {
-    /// A word or pattern that must occur in a row.
-    struct Term: Hashable, Sendable {
-        /// The term as typed, without its flag.
+    /// A word or pattern to search for.
+    struct Choice: Hashable, Sendable {
+        /// The text as typed, without its flag.
         let text: String
         let search: TextSearch
+        var isExpression = false
+    }
+
+    /// Words of which one must occur in a row, or none if the term is inverse.
+    struct Term: Hashable, Sendable {
+        let choices: [Choice]
+        let isInverse: Bool
     }
 
     /// The filter as typed.
     let text: String
-    let isInverse: Bool
-    let isExpression: Bool
-    /// The terms, each of which must occur in some column.
+    /// The terms, all of which must hold.
     ///
     /// Empty for a label filter.
     let terms: [Term]
     /// The label conditions, all of which must match.
     private let labels: [LabelTerm]
+    private let invertsLabels: Bool
     /// The reason why the filter is invalid, if it is.
     let problem: LocalizedText?
 
@@ -34,11 +42,11 @@ struct RowFilter: Hashable, Sendable {
     init(_ text: String = "") {
         self.text = text
         let typed = text.drop { $0 == " " }
-        isInverse = typed.hasPrefix("!")
+        let isInverse = typed.hasPrefix("!")
         let rest = isInverse ? typed.dropFirst() : typed
         let flag = Self.flags.first { rest == $0 || rest == "-" || rest.hasPrefix($0 + " ") }
         let pattern = String(flag == nil ? rest : rest.dropFirst(2).drop { $0 == " " })
-        isExpression = flag == "-r"
+        invertsLabels = isInverse
         var terms: [Term] = []
         var labels: [LabelTerm] = []
         var problem: LocalizedText?
@@ -51,19 +59,34 @@ struct RowFilter: Hashable, Sendable {
                 labels = read.compactMap(\.self)
             }
         case "-f":
-            terms = [Term(text: pattern, search: TextSearch(scattered: pattern))]
-        case "-r":
-            let search = TextSearch(pattern: pattern)
-            problem = search.problem
-            terms = [Term(text: pattern, search: search)]
-        default:
-            terms = pattern.split(separator: " ").map {
-                Term(text: String($0), search: TextSearch(text: String($0)))
-            }
+            let choice = Choice(text: pattern, search: TextSearch(scattered: pattern))
+            terms = [Term(choices: [choice], isInverse: isInverse)]
+        case "-r": terms = [Term(choices: [Self.expression(pattern)], isInverse: isInverse)]
+        default: terms = Self.terms(in: text)
         }
-        self.terms = terms.filter { !$0.search.isEmpty }
+        self.terms = terms.filter { term in term.choices.contains { !$0.search.isEmpty } }
         self.labels = labels
-        self.problem = problem
+        self.problem = problem ?? terms.flatMap(\.choices).compactMap(\.search.problem).first
+    }
+
+    private static func expression(_ pattern: String) -> Choice {
+        Choice(text: pattern, search: TextSearch(pattern: pattern), isExpression: true)
+    }
+
+    private static func terms(in text: String) -> [Term] {
+        var words = CommandArguments.split(filter: text).map(\.word)[...]
+        var terms: [Term] = []
+        while let typed = words.popFirst() {
+            let word = typed.trimmingPrefix("!")
+            let choices =
+                word == "-r"
+                ? [expression(words.popFirst() ?? "")]
+                : word.split(separator: "|").map {
+                    Choice(text: String($0), search: TextSearch(text: String($0)))
+                }
+            terms.append(Term(choices: choices, isInverse: typed.hasPrefix("!")))
+        }
+        return terms
     }
 
     static let none = RowFilter()
@@ -81,28 +104,28 @@ struct RowFilter: Hashable, Sendable {
 
     /// Whether any term looks like an age, such as `12m`.
     var looksForAge: Bool {
-        !isExpression
-            && terms.contains { term in
-                term.text.last.map { "smhd".contains($0) } == true && term.text.count > 1
-                    && term.text.dropLast().allSatisfy(\.isNumber)
-            }
+        terms.flatMap(\.choices).contains { choice in
+            !choice.isExpression && choice.text.last.map { "smhd".contains($0) } == true
+                && choice.text.count > 1
+                && choice.text.dropLast().allSatisfy(\.isNumber)
+        }
     }
 
     /// Whether a row with these cell texts passes the filter.
     func keeps(_ texts: [String]) -> Bool {
-        isEmpty
-            || terms.allSatisfy { term in texts.contains { term.search.isFound(in: $0) } }
-                != isInverse
+        terms.allSatisfy { term in
+            term.choices.contains { texts.contains(where: $0.search.isFound) } != term.isInverse
+        }
     }
 
     /// Whether an object with these labels passes the filter.
     func keeps(labels: [String: String]) -> Bool {
-        isEmpty || self.labels.allSatisfy { $0.holds(of: labels) } != isInverse
+        isEmpty || self.labels.allSatisfy { $0.holds(of: labels) } != invertsLabels
     }
 
     /// Returns the UTF-8 ranges of the matches in a cell's text.
     func highlights(in text: String) -> [Range<Int>] {
-        isInverse ? [] : terms.flatMap { $0.search.ranges(in: text) }
+        terms.filter { !$0.isInverse }.flatMap(\.choices).flatMap { $0.search.ranges(in: text) }
     }
 }
 

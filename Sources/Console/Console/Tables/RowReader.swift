@@ -20,6 +20,8 @@ struct RowReader {
     var countsLostTasks = false
     /// The slots whose rows show their failures, or `nil` to show only each task's own fields.
     var failingSlots: FailingSlots?
+    /// The causes that the findings know, by service.
+    var causes: [ServiceID: LocalizedText] = [:]
 
     /// Returns a copy that shows only the network's addresses if the table lists a network's tasks.
     func reading(_ kind: TableKind) -> RowReader {

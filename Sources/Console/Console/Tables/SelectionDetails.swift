@@ -8,9 +8,11 @@ import Reports
 import SwarmModel
 import SwarmStore
 
-/// The text below a short list, which describes the selected node, replica or job.
+/// The text below a short list, which describes the selected node, replica or service.
 struct SelectionDetails {
     private static let labelWidth = 9
+    /// Every frame sorts the tasks of the selected service, which it can afford up to this number.
+    private static let mostTasks = 200
 
     let model: ConsoleModel
     let cluster: ClusterState
@@ -41,9 +43,8 @@ struct SelectionDetails {
         lines += field("If lost", losses.map { age + Line($0) })
         lines += field("Labels", [labels.isEmpty ? Line("none", .dim) : Line(labels)])
         let tasks = cluster.store.tasks(on: node.id).filter { $0.isLive && !$0.isServiceless }
-            .sorted { NaturalOrder.isLess($0.rowName, $1.rowName) }
-            .movingToEnd { $0.isServing && cluster.failure(before: $0) == nil }
-        return lines + list(tasks, rows: area.rows - lines.count) { cluster.slotName(of: $0) }
+        return lines
+            + list(failingFirst(tasks), rows: area.rows - lines.count) { cluster.slotName(of: $0) }
     }
 
     private func disk(of node: Node) -> Line {
@@ -78,14 +79,37 @@ struct SelectionDetails {
                 ]
             ]
         }
-        if let cause = diagnosis.briefCause {
+        if let update = model.updates[service.id], update.kind != .creation {
+            let image = service.spec.task.container.image
+            let versions =
+                update.oldImage == image
+                ? [] : [ImageMessages.change(from: update.oldImage, to: image)]
+            let changes = versions + update.changes
+            if !changes.isEmpty {
+                lines += field("Changed", [Line(changes.joined(separator: ", "))])
+            }
+        }
+        if let cause = diagnosis.briefCause(among: model.findings.causes) {
             lines += field("Cause", [Line(cause, diagnosis.role)])
         }
-        lines += field("Next", [model.keyHints(["service.logs", "why"])])
-        let tasks = cluster.store.tasks(of: service.id).sorted {
-            $0.meta.createdAt < $1.meta.createdAt
+        let steps = (model.situation.nextSteps + ["service.logs", "why"]).uniqued()
+        lines += field("Next", [model.keyHints(steps)])
+        guard diagnosis.counts.tally.total <= Self.mostTasks else { return lines }
+        let rows = area.rows - lines.count
+        if diagnosis.workload.exits {
+            let runs = cluster.store.tasks(of: service.id).sorted {
+                $0.meta.createdAt < $1.meta.createdAt
+            }
+            return lines + history(runs, rows: rows)
         }
-        return lines + history(tasks, rows: area.rows - lines.count)
+        let slots = cluster.store.tasks(of: service.id).map(ServiceSlot.init).uniqued()
+        let tasks = slots.compactMap { FailingSlot.task(of: $0, in: cluster.store) }
+        return lines + list(failingFirst(tasks), rows: rows) { cluster.slotName(of: $0) }
+    }
+
+    private func failingFirst(_ tasks: [SwarmTask]) -> [SwarmTask] {
+        tasks.sorted { NaturalOrder.isLess($0.rowName, $1.rowName) }
+            .movingToEnd { $0.isServing && cluster.failure(before: $0) == nil }
     }
 
     /// Lists tasks by their time and node, the newest first.
@@ -149,7 +173,8 @@ struct SelectionDetails {
 extension Painter {
     mutating func drawTableWithDetails(_ table: TablePage, in rect: Rect) {
         let panes = layout.panes(listing: table.count + 1)
-        guard [.nodes, .tasks(.all)].contains(table.kind), let selection = table.selection,
+        guard [.nodes, .tasks(.all)].contains(table.kind) || table.kind.surface == .services,
+            let selection = table.selection,
             !panes.details.isEmpty
         else { return drawTable(table, in: rect, isFocused: true) }
         drawTable(table, in: panes.list, isFocused: true)

@@ -6,7 +6,7 @@ enum TableActions {
     static let all: [Action] = [
         Action(
             "filter",
-            "Filter by text (ages are ignored); -r regex; -l label=value; -f fuzzy; ! inverts",
+            "Filter: word, a|b, !word, -r PATTERN, -l label=value, -f fuzzy (ages are ignored)",
             hint: "filter",
             keys: [.character("/")],
             in: [.table]

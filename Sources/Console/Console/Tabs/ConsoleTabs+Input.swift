@@ -22,6 +22,9 @@ extension ConsoleTabs {
         tabs[shown].model.workInOtherTabs = tabs.indices.filter { $0 != shown }.flatMap { index in
             tabs[index].model.dependentWork.map { "\(tabs[index].name): \($0)" }
         }
+        tabs[shown].model.hasUnsavedClusterInOtherTabs = tabs.indices.contains {
+            $0 != shown && tabs[$0].model.hasUnsavedCluster
+        }
         return send(id, message)
     }
 
@@ -128,6 +131,13 @@ extension ConsoleTabs {
             asksToClose = id
             let message = LocalizedText(counting: count, "operation", "operations")
             toast("\(message) in progress; repeat the command to close the tab anyway")
+            return []
+        }
+        if tabs[index].model.hasUnsavedCluster, asksToClose != id {
+            asksToClose = id
+            toast(
+                "your changes to the demo cluster will be lost; repeat the command to close the tab anyway"
+            )
             return []
         }
         guard tabs.count > 1 else { return [.quit] }

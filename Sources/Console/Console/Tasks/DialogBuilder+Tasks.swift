@@ -22,7 +22,7 @@ extension DialogBuilder {
             contents.rejection = "the task has no running container (state: \(task.state.word))"
             return contents
         }
-        contents.addLine(
+        contents.warn(
             "The container on \(node) is killed immediately, without a graceful shutdown."
         )
         let policy = store.service(task.serviceID)?.spec.task.restart ?? RestartPolicy()

@@ -51,7 +51,7 @@ struct FailingSlot {
     var state: CellText {
         let word =
             if isLoop, !task.isRefused {
-                "crashing"
+                "restarting"
             } else if let previous {
                 previous.state == .rejected ? "rejected" : "restarting"
             } else {

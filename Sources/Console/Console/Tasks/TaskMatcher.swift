@@ -8,14 +8,13 @@ import SwarmStore
 struct TaskMatcher {
     private let filter: RowFilter
     private let cluster: ClusterState
-    private var terms: [TermMatcher]
+    /// The matchers for the choices of each term.
+    private var terms: [[TermMatcher]]
 
     init(_ filter: RowFilter, in cluster: ClusterState) {
         self.filter = filter
         self.cluster = cluster
-        terms = filter.terms.map {
-            TermMatcher($0, isExpression: filter.isExpression, in: cluster)
-        }
+        terms = filter.terms.map { $0.choices.map { TermMatcher($0, in: cluster) } }
     }
 
     /// Whether the task passes the filter, which also searches the other texts of its row.
@@ -24,11 +23,12 @@ struct TaskMatcher {
             let labels = cluster.store.service(task.serviceID)?.spec.labels ?? [:]
             return filter.keeps(labels: labels)
         }
-        for index in terms.indices where !terms[index].isFound(in: task) {
-            let search = filter.terms[index].search
-            if !texts.contains(where: { search.isFound(in: $0) }) { return filter.isInverse }
+        return terms.indices.allSatisfy { term in
+            let isFound = terms[term].indices.contains {
+                terms[term][$0].isFound(in: task, besides: texts)
+            }
+            return isFound != filter.terms[term].isInverse
         }
-        return !filter.isInverse
     }
 }
 
@@ -37,6 +37,9 @@ struct TaskMatcher {
 /// Results are cached for values that tasks share: the service, node, image and state.
 private struct TermMatcher {
     private let search: TextSearch
+    /// The names after `node:` and `task:`, which select tasks as they do in a log.
+    private let nodeName: String?
+    private let taskName: String?
     private let cluster: ClusterState
     private var services: [ServiceID: Bool] = [:]
     private var nodes: [NodeID: Bool] = [:]
@@ -47,7 +50,13 @@ private struct TermMatcher {
     /// Whether the text could be part of an address, because it contains a digit, dot or colon.
     private let mayBeAddress: Bool
 
-    init(_ term: RowFilter.Term, isExpression: Bool, in cluster: ClusterState) {
+    init(_ term: RowFilter.Choice, in cluster: ClusterState) {
+        func value(after prefix: String) -> String? {
+            term.text.hasPrefix(prefix) ? String(term.text.dropFirst(prefix.count)) : nil
+        }
+        let isExpression = term.isExpression
+        nodeName = value(after: "node:")
+        taskName = value(after: "task:")
         search = term.search
         self.cluster = cluster
         mayBeAddress = isExpression || term.text.utf8.contains { $0 <= 0x3A }
@@ -59,7 +68,15 @@ private struct TermMatcher {
             }
     }
 
-    mutating func isFound(in task: SwarmTask) -> Bool {
+    mutating func isFound(in task: SwarmTask, besides texts: [String]) -> Bool {
+        if let nodeName, task.nodeID.map(cluster.nodeName)?.string == nodeName { return true }
+        if let taskName, LogNames(cluster: cluster).isTask(task.id, called: taskName) {
+            return true
+        }
+        return isFound(in: task) || texts.contains(where: search.isFound)
+    }
+
+    private mutating func isFound(in task: SwarmTask) -> Bool {
         serviceMatches(task) || nodeMatches(task) || imageMatches(task)
             || stateMatches(task.state) || stateMatches(task.desiredState)
             || !task.status.error.isEmpty && search.isFound(in: task.status.error)

@@ -114,7 +114,7 @@ extension ConsoleModel {
         if case .text(let open) = pages.top.body, open.content == .help {
             _ = pages.pop()
             // Pressing the same key again closes the help.
-            if open.help == form { return arrive() }
+            if open.help == form, !form.isSearch { return arrive() }
         }
         var page = TextPage(.help)
         page.help = form

@@ -54,7 +54,12 @@ struct TextPage: Sendable {
         }
     }
 
-    enum HelpForm: Sendable { case summary, keysFirst, commandsFirst }
+    enum HelpForm: Equatable, Sendable {
+        case summary, keysFirst, commandsFirst
+        case search(String)
+
+        var isSearch: Bool { if case .search = self { true } else { false } }
+    }
 
     /// Lines in ascending order, each with a key that keeps it selected when the lines change.
     struct SelectableRows: Sendable {

@@ -70,10 +70,22 @@ package struct NameResolver {
         throw PromptError("node \(text) is ambiguous; use an ID: \(ids)")
     }
 
+    /// Adds the stack to a name that a screen shows without it, such as `web` for `shop_web`.
+    private func fullName(of text: String) throws(PromptError) -> String {
+        guard !isExact, store.service(named: text) == nil, cluster.stack(named: text) == nil,
+            !store.nodes.contains(where: { $0.displayName == text })
+        else { return text }
+        let names = cluster.stacks.names.map { $0 + "_" + text }.filter {
+            store.service(named: $0) != nil
+        }
+        guard names.count <= 1 else { throw Self.ambiguous("service", text, names.count) }
+        return names.first ?? text
+    }
+
     package func service(_ text: String) throws(PromptError) -> Service {
         let services = cluster.serviceOrder.compactMap { store.service($0) }
         return try find(
-            text,
+            try fullName(of: text),
             "service",
             in: services,
             id: { $0.id.description },
@@ -99,12 +111,12 @@ package struct NameResolver {
         // Tasks of global services are named like `agent@node2`.
         if let at = text.lastIndex(of: "@"),
             let node = try nodeIfAny(String(text[text.index(after: at)...])),
-            let service = store.service(named: String(text[..<at]))
+            let service = store.service(named: try fullName(of: String(text[..<at])))
         {
             return store.currentTask(of: service.id, in: .node(node.id))
         }
         guard let dot = text.lastIndex(of: "."), let slot = Int(text[text.index(after: dot)...]),
-            let service = store.service(named: String(text[..<dot]))
+            let service = store.service(named: try fullName(of: String(text[..<dot])))
         else { return nil }
         return store.currentTask(of: service.id, in: .slot(slot))
     }

@@ -16,8 +16,6 @@ extension KoreanTexts {
             다른 화면이 없습니다
         %@ has no action on this screen; press %@ to list the keys
             %@: 이 화면에 없는 키입니다. 키 목록은 %@
-        this screen is already a description; press y for the raw form
-            이미 설명으로 보고 있습니다. 원본은 y로 봅니다
         %@ already exists; use :%@ to overwrite it
             %@{이} 이미 있어 저장하지 않았습니다. 덮어쓰려면 :%@
         saved to %@

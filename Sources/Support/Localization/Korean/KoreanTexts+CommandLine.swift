@@ -10,8 +10,6 @@ extension KoreanTexts {
             멈춤
         the cluster has not responded yet
             클러스터가 아직 응답하지 않았습니다
-        unknown command %@; press ^a to list all commands
-            %@ 명령이 없습니다. 명령 목록은 ^a
         %@ is ambiguous: %@
             %@에 맞는 명령이 여럿입니다: %@
         usage: %@
@@ -58,8 +56,6 @@ extension KoreanTexts {
             전체 현황
         show an object's details
             객체 상세 정보
-        list all keys and commands
-            모든 키와 명령
         list %@
             %@ 목록
         unknown kind %@; use one of %@

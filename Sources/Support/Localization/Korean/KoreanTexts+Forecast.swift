@@ -366,8 +366,6 @@ extension KoreanTexts {
             %@개 완료
         %@ moved to %@
             %@개 %@{으로} 이동
-        ▲ No downtime, but %@:
-            ▲ 서비스 중단은 없지만 %@{이} 있습니다:
         . Also affected: %@
             . 같은 문제: %@
         ▲ This change stops all replicas of a service.

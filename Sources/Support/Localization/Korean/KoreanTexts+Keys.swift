@@ -162,8 +162,6 @@ extension KoreanTexts {
             숨김
         All commands and keys
             모든 명령과 키
-        quit; q! does not ask about operations in progress
-            종료. q!는 진행 중인 작업이 있어도 묻지 않습니다
         to quit, type :q and press Enter
             종료하려면 :q를 입력하고 Enter를 누르세요
         Dashboard

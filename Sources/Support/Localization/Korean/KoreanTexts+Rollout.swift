@@ -98,8 +98,6 @@ extension KoreanTexts {
             예약 줄이기
         possible fixes: %@
             해결 방법: %@
-        restarting repeatedly
-            종료 반복
         waiting for resume
             업데이트 재개 대기
         unchanged

@@ -48,8 +48,6 @@ extension KoreanTexts {
             메시지
         filter
             필터
-        Filter by text (ages are ignored); -r regex; -l label=value; -f fuzzy; ! inverts
-            필터: 시간 열을 뺀 모든 열의 텍스트, -r 정규식, -l 레이블=값, -f 퍼지, !는 반대로
         name
             이름
         age

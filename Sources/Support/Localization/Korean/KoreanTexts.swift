@@ -17,6 +17,7 @@ enum KoreanTexts {
         causes,
         forecast,
         forward,
+        habits,
         keys,
         learn,
         logs,

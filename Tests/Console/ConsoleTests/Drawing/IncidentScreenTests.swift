@@ -56,7 +56,7 @@ struct IncidentScreenTests {
     func `the screens match their golden files`(incident: Incident, services: Int) throws {
         var live = try cluster(incident, services: services)
         let rollout = incident == .nodeDown ? "rollout shop" : "rollout shop_web"
-        let lists = services > 8 ? [] : ["nodes", "replicas", "problems"]
+        let lists = services > 8 ? [] : ["nodes", "services", "replicas", "problems"]
         for line in ["dashboard", "updates", rollout] + lists {
             let screen = line.prefix { $0 != " " }
             live.command(line)
@@ -68,6 +68,55 @@ struct IncidentScreenTests {
                 )
             }
         }
+    }
+
+    @Test func `services shows the failing row of a long list, and describes it in a short one`()
+        throws
+    {
+        var long = try cluster(.crashLoop, services: 24)
+        long.command("services")
+        #expect(names(in: long).prefix(3) == ["shop_web", "shop_api", "app1"])
+        var short = try cluster(.crashLoop)
+        short.command("services")
+        #expect(short.text.contains("Changed v3 → crash"))
+        #expect(short.text.contains("Next ^l rollback"))
+    }
+
+    @Test func `details show the error in the log, and the header the whole problem`() throws {
+        var live = try cluster(.crashLoop, services: 100)
+        let web = try live.service("shop_web").id
+        let task = try #require(live.store.tasks(of: web).last { $0.state == .failed })
+        live.driver.model.cluster?.crashes[web] = Crash(
+            of: task,
+            log: ["no DB_URL"],
+            at: live.driver.model.now
+        )
+        live.driver.pass(.seconds(1))
+        #expect(live.text.contains("✗ update paused no DB_URL"))
+        #expect(live.text.contains("F12 shop_web update paused"))
+    }
+
+    @Test func `updates keeps its selection when the update ends, and gives old rows no room`()
+        throws
+    {
+        var live = try LiveCluster(size: Size(columns: 80, rows: 24))
+        let old = (1...8).map { "old\($0)" }
+        for name in old + ["api", "web"] {
+            try live.create(name, replicas: 2, image: "shop/web:v1") {
+                $0.update = UpdateConfig(delay: .seconds(name == "api" ? 600 : 10))
+            }
+        }
+        live.run(.seconds(30))
+        for name in old { try live.update(name) { $0.task.container.image = "shop/web:v2" } }
+        live.run(.seconds(90))
+        try live.update("web") { $0.task.container.image = "shop/web:v2" }
+        live.run(.seconds(2))
+        live.command("updates")
+        #expect(!live.text.contains("old2"))
+        try live.update("api") { $0.task.container.image = "shop/web:v2" }
+        live.run(.seconds(90))
+        #expect(try live.service("web").updateStatus?.state == .completed)
+        #expect(try live.driver.model.selection == .service(live.service("web").id))
     }
 
     @Test func `failing services come first, unless the user sorts`() throws {
