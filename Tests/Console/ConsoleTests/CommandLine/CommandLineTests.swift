@@ -139,7 +139,7 @@ struct CommandLineTests {
 
     @Test func `shows errors inline and keeps the typed command`() {
         let cases = [
-            ("fly", "unknown command fly; press ^a to list all commands"),
+            ("fly", "unknown command fly; search with :help WORD, or press ^a for all commands"),
             (
                 "re",
                 "re is ambiguous: resume, requests, request, rebalance, recover, report, restore"

@@ -86,11 +86,8 @@ struct IncidentScreenTests {
         var live = try cluster(.crashLoop, services: 100)
         let web = try live.service("shop_web").id
         let task = try #require(live.store.tasks(of: web).last { $0.state == .failed })
-        live.driver.model.cluster?.crashes[web] = Crash(
-            of: task,
-            log: ["no DB_URL"],
-            at: live.driver.model.now
-        )
+        let crash = Crash(of: task, log: ["no DB_URL"], at: live.driver.model.now)
+        live.driver.model.cluster?.crashes[web] = crash
         live.driver.pass(.seconds(1))
         #expect(live.text.contains("✗ update paused no DB_URL"))
         #expect(live.text.contains("F12 shop_web update paused"))
@@ -155,7 +152,7 @@ struct IncidentScreenTests {
         var live = try cluster(.crashLoop)
         live.attachToEngine()
         live.type("5<enter>")
-        #expect(live.text.contains("✗ PAUSED, SERVICE DOWN v3 → crash"))
+        #expect(live.text.contains("✗ PAUSED, RESTARTING v3 → crash"))
         #expect(live.text.contains("exited with code 1"))
         #expect(live.text.contains("Next ^l rollback · l logs"))
     }

@@ -187,7 +187,7 @@ struct StallReasonTests {
             #expect(live.text.contains("✗ restarting"))
             live.command("rollout web")
             #expect(live.text.contains("update complete"))
-            #expect(live.text.contains("✗ UPDATED, SERVICE DOWN"))
+            #expect(live.text.contains("✗ UPDATED, RESTARTING"))
         }
         // A release that keeps running is reported as healthy again.
         try live.update("web") { $0.task.container.command = ["sleep", "1d"] }

@@ -34,7 +34,7 @@ struct FilterTests {
     @Test(arguments: [
         ("services", "shop replicated web", ["shop_web"]),
         ("services", "web shop", ["shop_web"]), ("services", "worker shop", []),
-        ("services", "!shop replicated", ["shop_proxy", "worker"]),
+        ("services", "!shop replicated", ["worker"]),
         ("tasks", "web node2", ["shop_web.2"]), ("tasks", "node2 web running", ["shop_web.2"]),
         ("tasks", "web node2 pending", []),
         ("tasks node2", "!shop_web running", ["shop_api.1", "shop_proxy@node2", "worker.4"]),

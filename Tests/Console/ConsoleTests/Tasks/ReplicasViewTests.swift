@@ -25,11 +25,13 @@ struct ReplicasViewTests {
         var live = try cluster { $0.task.container.image = "plain:crash" }
         for _ in 1...20 {
             live.run(.seconds(1))
-            #expect(live.text.contains(#/▌web\.1 ✗ crashing [45] in \d+s .*exit code 1 .*app\.1 /#))
+            #expect(
+                live.text.contains(#/▌web\.1 ✗ restarting [45] in \d+s .*exit code 1 .*app\.1 /#)
+            )
         }
     }
 
-    @Test(arguments: ["^z", "/crashing<enter>", "/exit code<enter>"])
+    @Test(arguments: ["^z", "/restarting<enter>", "/exit code<enter>"])
     func `a filter finds a crash loop`(keys: String) throws {
         var live = try cluster { $0.task.container.image = "plain:crash" }
         live.type(keys)

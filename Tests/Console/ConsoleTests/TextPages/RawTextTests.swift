@@ -183,16 +183,12 @@ struct RawTextTests {
 
     @Test(arguments: ["swarm", "ops", "aliases", "messages"])
     func `reports a key that has no action on the screen`(command: String) {
-        for key in ["d", "u", "J", "o"] {
+        for key in ["Q", "^t", "J", "o"] {
             var driver = ConsoleDriver(demo.builder)
             driver.command(command)
             let surface = driver.model.surface
             driver.type(key)
-            let isRaw = key == "d" && command != "messages"
-            let text =
-                isRaw
-                ? "this screen is already a description; press y for the raw form"
-                : "\(key) has no action on this screen; press ? to list the keys"
+            let text = "\(key) has no action on this screen; press ? to list the keys"
             #expect(driver.model.messages.entries.last?.message.string == text, "\(command)")
             #expect(driver.model.surface == surface)
             // The next key dismisses the message.
