@@ -41,7 +41,7 @@ extension PromptError {
 extension CommandTerm {
     /// The command that the name runs, unless the action has only a key or runs as a subcommand.
     var command: Command? {
-        if let shared = SharedName.all.first(where: { $0.text == name }) {
+        if let shared = SharedName.all.first(where: { name.hasPrefix($0.text) }) {
             return CommandRegistry.all.first { $0.name == shared.command }
         }
         let word = String(name.prefix { $0 != " " })

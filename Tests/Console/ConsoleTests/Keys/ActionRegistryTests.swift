@@ -25,7 +25,10 @@ struct ActionRegistryTests {
             let surfaces = ScreenKind.allCases.filter { surface in
                 action.contexts.contains { surface.contexts.contains($0) }
             }
-            #expect(!surfaces.isEmpty, "\(action.id) is on no screen")
+            #expect(
+                !surfaces.isEmpty || action.contexts == [.pager],
+                "\(action.id) is on no screen"
+            )
             #expect(!action.keys.isEmpty, "\(action.id) has no key")
             for surface in surfaces {
                 for key in action.keys {

@@ -163,7 +163,7 @@ struct HabitTests {
     @Test(arguments: [
         ("3", "api|db", 2), ("3", "shop !web !proxy", 2), ("3", "!web shop", 3),
         ("3", "shop -r _(api|web)$", 2),
-        ("4", "shop_api|shop_db", 4), ("4", "shop_api !task:1", 2), ("4", "node:node1", 2),
+        ("4", "shop_api|shop_db", 4), ("4", "shop_api !task:1", 2), ("4", "web node:node2", 1),
     ])
     func `a table filters with the syntax of the log`(view: String, filter: String, rows: Int) {
         var driver = ConsoleDriver()
