@@ -14,8 +14,6 @@ struct CrashFeature: ConsoleFeature {
     }
 
     private var read: Read?
-    /// The services whose last crash logged no error, so that its last line may be unrelated.
-    private(set) var withoutError: Set<ServiceID> = []
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
@@ -59,18 +57,9 @@ struct CrashFeature: ConsoleFeature {
             let log = ProxyLog(of: read.task, log: read.lines, at: model.now)
             model.cluster?.proxyLogs[read.task.serviceID] = log
             model.refreshText()
-            return [.closeLogs(read.stream)]
-        }
-        let lines = read.lines.map(\.text)
-        model.cluster?.crashes[read.task.serviceID] = Crash(
-            of: read.task,
-            log: lines,
-            at: model.now
-        )
-        if LogClassifier.readings(of: lines).contains(where: { $0.level.isAtLeast(.error) }) {
-            model.crashes.withoutError.remove(read.task.serviceID)
         } else {
-            model.crashes.withoutError.insert(read.task.serviceID)
+            let crash = Crash(of: read.task, log: read.lines.map(\.text), at: model.now)
+            model.cluster?.crashes[read.task.serviceID] = crash
         }
         return [.closeLogs(read.stream)]
     }

@@ -54,7 +54,7 @@ struct FindingsFeature: ConsoleFeature {
         model.findings = Self(
             all: all,
             readings: before.readings + 1,
-            causes: causes(in: all, ignoringLogsOf: model.crashes.withoutError),
+            causes: causes(in: all, with: cluster.crashes),
             context: context,
             readAt: model.now,
             due: canExpire && isTimePassing ? model.now + interval * 2 : nil
@@ -67,7 +67,7 @@ struct FindingsFeature: ConsoleFeature {
         return []
     }
 
-    private static func causes(in findings: [Finding], ignoringLogsOf ignored: Set<ServiceID>)
+    private static func causes(in findings: [Finding], with crashes: [ServiceID: Crash])
         -> [ServiceID: LocalizedText]
     {
         var causes: [ServiceID: LocalizedText] = [:]
@@ -75,7 +75,7 @@ struct FindingsFeature: ConsoleFeature {
             guard let service = finding.service, causes[service] == nil else { continue }
             if let origin = finding.origin, origin.source != nil {
                 causes[service] = "likely needs \(origin.through)"
-            } else if let line = finding.logLine, !ignored.contains(service) {
+            } else if let line = finding.logLine, crashes[service]?.endsWithError == true {
                 causes[service] = LocalizedText(named: line)
             }
         }

@@ -208,6 +208,7 @@ extension KeyGroup {
         switch self {
         case .global: "everywhere"
         case .list: "navigation"
+        case .pager: "pager"
         case .table: "tables"
         case .objects: "the selected object"
         case .services, .service: "services"

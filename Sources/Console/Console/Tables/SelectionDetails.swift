@@ -71,6 +71,9 @@ struct SelectionDetails {
     private func lines(about service: Service) -> [Line] {
         let diagnosis = cluster.diagnosis(of: service, now: model.clusterNow)
         var lines: [Line] = [[model.rolloutStatus(diagnosis).span]]
+        if model.surface == .services, model.updates[service.id] == nil, !diagnosis.workload.exits {
+            lines = []
+        }
         if model.isWaiting(service) {
             lines = [
                 [

@@ -20,6 +20,8 @@ package struct Crash: Equatable, Sendable {
     private let readAt: WallTime
     /// The last error without credentials, or else the last line, or `nil` for an empty log.
     let line: String?
+    /// Whether the line is an error, and not only the last thing that the task has logged.
+    package let endsWithError: Bool
     let known: KnownTaskError?
 
     package init(of task: SwarmTask, log: [String], at now: WallTime) {
@@ -28,6 +30,7 @@ package struct Crash: Equatable, Sendable {
         readAt = now
         let log = MaskedText.lines(log, of: task.spec.value)
         line = Self.line(in: log)
+        endsWithError = !Self.lastError(in: LogClassifier.readings(of: log.map(\.string))).isEmpty
         known = KnownTaskError.matching(log: log)
     }
 

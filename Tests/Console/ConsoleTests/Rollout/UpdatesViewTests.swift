@@ -84,8 +84,7 @@ struct UpdatesViewTests {
     }
 
     @Test(arguments: [false, true])
-    func `the selection moves to a failure, unless the user has chosen a row`(isChosen: Bool) throws
-    {
+    func `the selection stays on its update when another one fails`(isChosen: Bool) throws {
         var live = try shop()
         try live.update("shop_api") { $0.task.container.image = "shop/api:v2" }
         live.run(.seconds(2))
@@ -93,10 +92,10 @@ struct UpdatesViewTests {
         try live.update("shop_web") { $0.task.container.image = "shop/web:crash" }
         live.run(.seconds(15))
         #expect(live.text.contains("1 with a problem shop_web v1 → crash"))
-        #expect(live.driver.model.situation.service?.name == (isChosen ? "shop_api" : "shop_web"))
+        #expect(live.driver.model.situation.service?.name == "shop_api")
     }
 
-    @Test func `the selection moves on when an update finishes`() throws {
+    @Test func `the selection stays when its update finishes`() throws {
         var live = try shop()
         try live.update("shop_api") { $0.task.container.image = "shop/api:v2" }
         try live.update("shop_web") { spec in
@@ -108,7 +107,7 @@ struct UpdatesViewTests {
             live.run(.seconds(1))
         }
         live.run(.seconds(2))
-        #expect(live.driver.model.situation.service?.name == "shop_web")
+        #expect(live.driver.model.situation.service?.name == "shop_api")
     }
 
     @Test func `a failure that the user has rolled back is no problem, as in status`() throws {

@@ -61,7 +61,7 @@ struct FilterTests {
 
     @Test func `restores the selection while a filter is typed and when it is canceled`() {
         var driver = driver("services")
-        driver.type("G/")
+        driver.type("g/")
         driver.send(.input(.paste("-r ^(w")))
         driver.send(.input(.paste(SafeText(sanitizing: "|s"))))
         #expect(names(driver).count == 5)
@@ -110,7 +110,9 @@ struct FilterTests {
         for row in 0..<grid.rows {
             let cells = grid.row(row)
             let text = String(cells.compactMap(\.character))
-            guard text.contains("● running"), !cells.contains(where: { $0.role == .cursor }) else {
+            guard text.contains("● running"), text.contains("replicated"),
+                !cells.contains(where: { $0.role == .cursor })
+            else {
                 continue
             }
             let found = cells.filter { $0.role == .match }.compactMap(\.character)
