@@ -84,7 +84,7 @@ struct UpdateRow {
         let nameWidth = min(width / 3, rows.map(\.name.width).max() ?? 0)
         let countWidth = rows.map(\.count.width).max() ?? 0
         let gaps = 9
-        /// The width that is left for the versions and the bar beside this much of each cause.
+        /// The width that is left for the versions and the bar next to this much of each cause.
         func room(besideCause limit: Int) -> Int {
             let verdicts = rows.map { row in
                 row.status.span.text.width
