@@ -12,8 +12,10 @@ package enum SSHProblem: Sendable {
             .socketDenied,
             ["connect: permission denied", "permission denied while trying to connect"]
         ),
+        // The message can start with an address that ends in docker.sock.
+        (.loginDenied, ["permission denied (", "too many authentication"]),
         (.noDaemon, ["docker.sock", "docker daemon"]),
-        (.loginDenied, ["permission denied", "too many authentication", "passphrase"]),
+        (.loginDenied, ["permission denied", "passphrase"]),
         (.noDocker, ["not found"]),
         (
             .noRoute,
