@@ -41,7 +41,7 @@ struct StackRunner: Sendable {
         var work = self
         work.wait.gates = request.rollout.gates
         // A staged deployment keeps each service with its data.
-        if !request.rollout.isStaged { await warnOfVolumes(request) }
+        await warnOfHarm(request)
         let snapshot = await session.snapshot()
         var deployment = try await beforeAnyChange {
             try StackDeployment(
@@ -81,20 +81,24 @@ struct StackRunner: Sendable {
         return try await run(deployment)
     }
 
-    /// Warns about tasks that can start on another node than the one that has their data.
-    private func warnOfVolumes(_ request: StackRequest) async {
+    /// Warns about routes that break, and tasks that can start away from their data.
+    private func warnOfHarm(_ request: StackRequest) async {
         let store = await session.snapshot().store
-        // Do not delay a deployment with a forecast unless the stack has volumes.
         let services = request.serviceNames.compactMap { store.service(named: $0) }
-        guard
-            services.contains(where: {
+        let risksData =
+            !request.rollout.isStaged
+            && services.contains {
                 !$0.spec.dataMounts().protected.names(of: .named, .perTask).isEmpty
-            })
-        else { return }
+            }
+        // A forecast delays the deployment.
+        guard risksData || store.services.contains(where: \.spec.isProxy) else { return }
         let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
             try await session.rehearse(request.dryRun)
         }
-        for warning in expected?.warnings ?? [] where [.data, .unknown].contains(warning.cause) {
+        for warning in expected?.warnings ?? []
+        where warning.cause == .unreachable
+            || risksData && [.data, .unknown].contains(warning.cause)
+        {
             progress.warnOnce(warning.message)
         }
     }

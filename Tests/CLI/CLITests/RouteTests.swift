@@ -185,7 +185,7 @@ struct RouteTests {
         let page = try why("web", edgeLog: [own, other, own])
         #expect(page.ranges(of: "bad rule").count == 1)
         #expect(!page.contains("hunter22") && !page.contains("error=other"))
-        #expect(try why("web", edgeLog: [other]).contains("no recent error of edge names it"))
+        #expect(try why("web", edgeLog: [other]).contains("no error of edge has named it"))
         #expect(try why("web").contains("the log of edge is empty, or was not read"))
     }
 

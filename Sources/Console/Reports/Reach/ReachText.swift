@@ -66,7 +66,7 @@ struct ReachText {
             text.field(
                 "Proxy log",
                 cluster.proxyLogs[proxy.id]?.isEmpty == false
-                    ? "no recent error of \(proxy.name) names it"
+                    ? "no error of \(proxy.name) has named it since its last update"
                     : "the log of \(proxy.name) is empty, or was not read"
             )
         }
@@ -81,6 +81,9 @@ struct ReachText {
 
     private func writeProxyErrors(into text: inout Description) {
         for proxy in cluster.proxies(before: service) {
+            if store.tally(of: proxy.id).running == 0 {
+                text.respond("The proxy \(proxy.name) has no running task", .warn)
+            }
             let errors = cluster.errors(of: proxy, about: service)
             if !errors.isEmpty {
                 text.respond("\(proxy.name) has logged errors that name it", .warn)

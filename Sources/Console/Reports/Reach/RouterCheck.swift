@@ -159,8 +159,16 @@ struct RouterCheck {
         }
         // Other options can differ only in spelling, and Traefik reads only services that have tasks.
         let running = swarm.store.service(named: name).map { swarm.store.tally(of: $0.id).running }
+        guard !different.isDisjoint(with: ["rule", "service"]) else {
+            return Mistake(
+                text:
+                    "\(name) has other options for \(own.key.label), so Traefik can drop it for both",
+                advice: advice,
+                isCertain: false
+            )
+        }
         let isCertain =
-            own.key == router.key && !different.isDisjoint(with: ["rule", "service"])
+            own.key == router.key
             && (running ?? 0) > 0 && proxy.selects(other) == true
             && !other.spec.task.networks.isEmpty
         return Mistake(

@@ -58,8 +58,6 @@ extension KoreanTexts {
             두 접두사 중 하나의 레이블만 남기세요
         make the application listen on 0.0.0.0
             애플리케이션이 0.0.0.0에서 수신하게 하세요
-        no recent error of %@ names it
-            %@의 최근 오류에는 이 서비스가 없습니다
         router %@ has the option %@, which Traefik 3.7 rejects
             %@ 라우터에 Traefik 3.7이 거부하는 %@ 옵션이 있습니다
         router %@ uses %@, which no service defines
@@ -86,5 +84,11 @@ extension KoreanTexts {
             다음 네트워크 중 하나를 쓰고 %@ 레이블에 지정하세요: %@
         use the port that the application listens on
             애플리케이션이 수신하는 포트를 쓰세요
+        no error of %@ has named it since its last update
+            마지막 업데이트 이후 %@의 오류에 이 서비스가 나오지 않았습니다
+        The proxy %@ has no running task
+            프록시 %@에 실행 중인 태스크가 없습니다
+        %@ has other options for %@, so Traefik can drop it for both
+            %@에서 %@의 옵션이 달라 Traefik이 양쪽 모두에서 제외할 수 있습니다
         """#
 }
