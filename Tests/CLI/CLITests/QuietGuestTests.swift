@@ -18,6 +18,7 @@ struct QuietGuestTests {
           while (my @ready = $both->can_read) { for my $from (@ready) {
             sysread($from, my $bytes, 1 << 20) or exit;
             $bytes =~ s/-simulated/-imitation/g;
+            $bytes =~ s/Data Space/Data Spade/g;
             open(my $file, ">>", $log);
             print $file "$1 $2\n" while $bytes =~ m{([A-Z]+) (?:/v[\d.]+)?(/[^ ?]*)\S* HTTP/1}g;
             close $file;

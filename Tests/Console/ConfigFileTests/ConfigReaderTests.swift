@@ -178,7 +178,7 @@ struct ConfigReaderTests {
         ),
         (
             "aliases:\n  w: taks shop",
-            "config.yml:2: alias \"w\": unknown command taks; press ^a to list all commands"
+            "config.yml:2: alias \"w\": unknown command taks; did you mean :tasks?"
         ),
         (
             "columns:\n  servces: [name]",

@@ -30,7 +30,9 @@ package struct ExistingFailures: Sendable {
         }
         others = untouched.map(\.name)
         let changed = forecast.map { Set($0.replicas.map(\.service)) }
-        areUnaffected = changed?.isDisjoint(with: untouched.map(\.id)) == true
+        // The repair of one service can also repair those that need it.
+        let repairsNothing = returning.isEmpty && untouched.count == failing.count
+        areUnaffected = repairsNothing && changed?.isDisjoint(with: untouched.map(\.id)) == true
     }
 
     package var text: LocalizedText? {

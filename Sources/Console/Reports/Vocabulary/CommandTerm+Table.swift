@@ -113,7 +113,11 @@ extension CommandTerm {
         ),
         Self("set image", "update, service update, upgrade, version, tag, bump"),
         Self("set env", "env, environment, variable, setenv, configure"),
-        Self("edit", shell: "skep set", "patch, modify, change, limits, constraint, vim"),
+        Self(
+            "edit",
+            shell: "skep set",
+            "patch, modify, change, limits, memory, constraint, publish, port, vim"
+        ),
         Self("restart", "service restart, bounce, redeploy, recreate, recycle, reload, force"),
         Self(
             "canary",
@@ -182,7 +186,7 @@ extension CommandTerm {
             "prune",
             """
             system prune, image prune, clean, clean up, gc, garbage, purge, free,
-            reclaim, unused
+            reclaim, unused, disk
             """
         ),
         Self("backup", "snapshot, dump, archive, back up"),

@@ -53,19 +53,19 @@ struct NavigationTests {
         var demo = demo
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
-        driver.type("jj")
+        driver.type("jjj")
         #expect(driver.model.selection == .service(demo.proxy))
         demo.builder.service("aaa")
         driver.show(demo.builder)
         #expect(driver.model.selection == .service(demo.proxy))
-        #expect(driver.model.table?.index == 3)
+        #expect(driver.model.table?.index == 4)
     }
 
     @Test func `selects the next row when the selected object is removed`() {
         var demo = demo
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
-        driver.type("jj")
+        driver.type("jjj")
         demo.builder.remove(demo.proxy)
         driver.show(demo.builder)
         #expect(driver.model.selection == .service(demo.web))
@@ -75,9 +75,9 @@ struct NavigationTests {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
         driver.type("G/o<enter>")
-        #expect(driver.model.selection == .service(demo.worker))
+        #expect(driver.model.selection == .service(demo.web))
         driver.type("<esc>")
-        #expect(driver.model.selection == .service(demo.worker))
+        #expect(driver.model.selection == .service(demo.web))
     }
 
     @Test func `keeps the selection visible when paging or jumping to either end`() {
@@ -130,7 +130,8 @@ struct NavigationTests {
         var live = try LiveCluster()
         try live.create("web", image: "team/" + String(repeating: "long-", count: 30) + "name:7.1")
         live.command("services")
-        #expect(live.text.contains("…:7.1") && !live.text.contains("team/"))
+        let table = live.text.prefix { $0 != "└" }
+        #expect(table.contains("…:7.1") && !table.contains("team/"))
     }
 
     @Test(arguments: 22...28)

@@ -21,6 +21,7 @@ struct CauseChainTests {
     /// The list of `skep status`, after each named service has ended with a line.
     private func findings(logs: [String: String] = [:]) throws -> FindingList {
         var cluster = try #require(live.driver.model.cluster)
+        cluster.crashes = [:]
         for task in cluster.unreadCrashes(of: FindingList(cluster).listed, at: ClusterBuilder.epoch)
         {
             let log = logs[task.serviceName].map { [$0] } ?? []

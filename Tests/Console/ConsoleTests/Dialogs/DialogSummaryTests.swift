@@ -66,7 +66,7 @@ struct DialogSummaryTests {
     func `typing replaces a prefilled value, and editing keeps it`(keys: String, text: String) {
         var driver = ConsoleDriver()
         driver.command("services")
-        driver.type(keys)
+        driver.type("j" + keys)
         #expect(driver.dialog?.field.text == text)
     }
 

@@ -94,7 +94,7 @@ struct DockerLineTests {
         #expect(driver.takeEffects().contains(.stopDocker(Self.id)))
     }
 
-    @Test func `ctrl-c stops a running command first and quits on the next press`() {
+    @Test func `ctrl-c stops a running command first, then closes its page, and then quits`() {
         var driver = Self.typed("docker service logs -f shop_web")
         let piece = ShellRun.Piece(text: "line\n", isError: false)
         driver.send(.dockerOutput(Self.id, [piece], status: nil))
@@ -102,6 +102,8 @@ struct DockerLineTests {
         _ = driver.takeEffects()
         driver.type("^c")
         #expect(driver.takeEffects() == [.stopDocker(Self.id)])
+        driver.type("^c")
+        #expect(!driver.takeEffects().contains(.quit))
         driver.type("^c")
         #expect(driver.takeEffects().contains(.quit))
     }

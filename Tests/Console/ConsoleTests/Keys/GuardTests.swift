@@ -238,7 +238,7 @@ struct BoxTests {
         driver.command("services")
         driver.type("/shop_api<enter><space><esc>/worker<enter>r")
         driver.type("<esc><esc>")
-        driver.type("G<space>k<space>r")
+        driver.type("G<space>g<space>r")
         #expect(driver.text.contains("Update 2 services"))
         demo.builder.remove(demo.worker)
         demo.builder.remove(demo.web)
@@ -260,7 +260,7 @@ struct BoxTests {
     @Test mutating func `a dialog keeps its object when the rows behind it move`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
-        driver.type("jjjjr")
+        driver.type("jkr")
         demo.builder.service("aaa")
         driver.show(demo.builder)
         driver.type("<enter>")
@@ -301,7 +301,7 @@ struct BoxTests {
     @Test func `logs an operation's key, ID, version and result`() throws {
         var driver = ConsoleDriver(demo.builder, size: Size(columns: 200, rows: 50))
         driver.command("services")
-        driver.type("r<enter>")
+        driver.type("jr<enter>")
         driver.pass(.milliseconds(300))
         driver.send(.outcome(OperationID(number: 1), .success(CommandOutcome(warnings: ["w1"]))))
         driver.command("ops")

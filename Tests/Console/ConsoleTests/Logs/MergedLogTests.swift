@@ -9,7 +9,7 @@ struct MergedLogTests {
     @Test(arguments: [
         (":stacks<enter>l", ["shop_api", "shop_db", "shop_proxy", "shop_web"]),
         (":logs shop<enter>", ["shop_api", "shop_db", "shop_proxy", "shop_web"]),
-        (":services<enter><space><space>l", ["shop_api", "shop_db"]),
+        (":services<enter>j<space><space>l", ["shop_api", "shop_db"]),
         (":logs worker shop_db<enter>", ["worker", "shop_db"]),
     ])
     func `follows every service of a stack or of the marked rows`(keys: String, names: [String]) {

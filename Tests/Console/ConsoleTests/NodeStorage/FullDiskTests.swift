@@ -67,7 +67,7 @@ struct FullDiskTests {
         live.type("6")
         #expect(live.text.contains("node2: disk is full"))
         #expect(live.text.contains("the largest log is that of web.1 (30G)"))
-        #expect(live.text.contains("--log-opt max-size=10m --log-opt max-file=3 web"))
+        #expect(live.text.contains("--log-driver json-file --log-opt max-size=10m web"))
         live.command("disks")
         #expect(
             live.text.contains("Largest container logs") && live.text.contains("web.1 30G node2")

@@ -148,7 +148,7 @@ struct ObjectActionTests {
     @Test func `y loads the JSON and shows it when it arrives`() {
         var driver = ConsoleDriver(demo.builder)
         driver.command("services")
-        driver.type("y")
+        driver.type("jy")
         #expect(driver.takeEffects() == [.loadJSON(.service(demo.api))])
         #expect(driver.text.contains("loading"))
         driver.send(.json(.service(demo.api), "{\n  \"ID\": \"x\"\n}"))

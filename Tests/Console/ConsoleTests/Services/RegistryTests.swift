@@ -123,6 +123,8 @@ struct RegistryTests {
         driver.type("<esc>:")
         driver.send(.input(.paste("image shop_web --n")))
         driver.type("<tab>")
+        #expect(driver.takeEffects().contains(.listOptions(["set", "image", "shop_web", "--n"])))
+        driver.send(.paths("--n", ["--no-resolve-image"]))
         #expect(driver.prompt?.editor.text.contains("--no-resolve-image") == true)
         driver.type("<esc>")
         driver.command("label node node1 a=b --with-registry-auth")

@@ -10,11 +10,14 @@ import Testing
 struct ServiceActionTests {
     let demo = DemoCluster()
 
-    /// Opens the services table, where `shop_web` is the fourth row.
+    /// Opens the services table and selects a service, of which `shop_web` is the fourth by name.
     func driver(at row: Int = 4, _ builder: ClusterBuilder? = nil) -> ConsoleDriver {
         var driver = ConsoleDriver(builder ?? demo.builder)
         driver.command("services")
-        driver.type(String(repeating: "j", count: row - 1))
+        let names = ["shop_api", "shop_db", "shop_proxy", "shop_web", "worker"]
+        for _ in names where driver.model.situation.service?.name != names[row - 1] {
+            driver.type("j")
+        }
         _ = driver.takeEffects()
         return driver
     }

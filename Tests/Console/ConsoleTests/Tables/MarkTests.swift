@@ -19,7 +19,7 @@ struct MarkTests {
 
     @Test func `applies an action to all marked objects, each with its own version`() throws {
         var driver = driver("services")
-        driver.type("<space>jj<space>r")
+        driver.type("j<space>jj<space>r")
         let text = driver.details
         #expect(text.contains("Update 2 services"))
         #expect(text.contains("service shop_api ·"))
@@ -40,7 +40,7 @@ struct MarkTests {
     @Test func `scales all marked services to the typed count`() throws {
         var driver = driver("services")
         // The cursor is on an unmarked service that has no replica count.
-        driver.type("<space>jj<space>kk")
+        driver.type("j<space>jj<space>k")
         #expect(driver.model.situation.service?.name == "shop_proxy")
         driver.type("s")
         #expect(driver.text.contains("Scale 2 services"))
@@ -105,7 +105,7 @@ struct MarkTests {
 
     @Test mutating func `drops a marked object from the dialog when it is removed`() {
         var driver = driver("services")
-        driver.type("jjj<space><space>r")
+        driver.type("<space>G<space>r")
         #expect(driver.dialog?.parts.count == 2)
         demo.builder.remove(demo.worker)
         driver.show(demo.builder)
@@ -121,7 +121,7 @@ struct MarkTests {
     mutating func `reports removed marks so that an action does not hit another object unnoticed`()
     {
         var driver = driver("services")
-        driver.type("G<space>")
+        driver.type("<space>")
         demo.builder.remove(demo.worker)
         driver.show(demo.builder)
         #expect(driver.text.contains("1 mark cleared because the rows are no longer listed"))
@@ -134,7 +134,7 @@ struct MarkTests {
 
     @Test func `clears marks on rows that a filter hides`() {
         var driver = driver("services")
-        driver.type("<space><space>/worker<enter>")
+        driver.type("j<space><space>/worker<enter>")
         #expect(driver.model.table?.marks.isEmpty == true)
         #expect(driver.text.contains("2 marks cleared because the rows are no longer listed"))
     }

@@ -103,7 +103,7 @@ struct ReconfigurationTests {
         driver.send(.configured(new))
         #expect(driver.text.contains("MODE") && !driver.text.contains("IMAGE"))
         #expect(driver.text.contains("+ scale"))
-        driver.type("+")
+        driver.type("j+")
         #expect(driver.dialog?.contents.title == "Scale service shop_api")
         driver.type("<esc>")
         driver.command("w")

@@ -94,8 +94,8 @@ struct TableViewTests {
         driver.command("services")
         #expect(driver.text.contains(name))
         driver.send(.input(.resize(Size(columns: 80, rows: 24))))
-        #expect(!driver.text.contains(name))
-        #expect(driver.text.contains("REPLICAS"))
+        let table = driver.text.drop { $0 != "┌" }.prefix { $0 != "└" }
+        #expect(!table.contains(name) && table.contains("REPLICAS"))
     }
 
     // MARK: - Freezing the display
@@ -213,7 +213,7 @@ struct TableViewTests {
         var driver = driver("services")
         driver.type("/shop_web<enter>c")
         #expect(driver.takeEffects() == [.copy("shop_web")])
-        driver.type("<esc><space><space>^y")
+        driver.type("<esc>g<space><space>^y")
         guard case .copy(let text)? = driver.takeEffects().first else {
             Issue.record("nothing was copied")
             return
