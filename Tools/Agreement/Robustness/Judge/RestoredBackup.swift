@@ -21,7 +21,13 @@ struct RestoredBackup {
         }
         if let original = judge.originals?[service] {
             if let change = copy.temporaryChange(comparedTo: original) { return "has \(change)" }
-            if copy.replicas == 0, original.replicas != 0, !judge.conditions.hasStoppedStack {
+            // A service must not start on a volume that an interrupted restore has half written.
+            let mayStayStopped =
+                judge.conditions.restoresVolume && service == judge.conditions.subject
+                && saved[service]?.replicas == 0 && output.contains(service.name)
+            if copy.replicas == 0, original.replicas != 0, !judge.conditions.hasStoppedStack,
+                !mayStayStopped
+            {
                 return "has no replicas"
             }
         }
