@@ -58,7 +58,8 @@ struct FixSettingsTests {
         .addConstraint("node.hostname!=node8"), .removeConstraint("node.role==worker"),
         .label(KeyEdit(name: "a", value: "2")), .label(KeyEdit(name: "a", value: nil)),
         .image("plain:2.0"), .addNetwork("three"), .removeNetwork("two"),
-        .removePort(PortConfig(transport: .udp, targetPort: 80, publishedPort: 53)), .healthCommand("exit 0"),
+        .removePort(PortConfig(transport: .udp, targetPort: 80, publishedPort: 53)),
+        .healthCommand("exit 0"),
         .healthStartPeriod("1m"), .memoryLimit("2g"), .restartAlways, .unlimitedRestarts,
         .restartWindow("1m"), .updateOrder(.startFirst), .registryAuth, .logRotation,
     ]

@@ -105,7 +105,7 @@ struct OverlapCommandTests {
         let status = try await swarm.skep("status", "--exit-code")
         #expect(status.code == 1 && status.output.contains("stale copy of volume s_data"))
 
-        let fix = try #require(status.output.firstMatch(of: #/: docker (service update .*?) [#]/#))
+        let fix = try #require(status.output.firstMatch(of: #/: docker (service update .*)/#))
             .1
         let line = "docker --host \(swarm.address) \(fix) --detach"
         #expect(try await Command(["sh", "-c", line]).run().code == 0)
