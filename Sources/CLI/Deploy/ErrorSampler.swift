@@ -69,9 +69,7 @@ final class ErrorSampler: Sendable {
 
     private func errors() async -> [ServiceID: ReleaseErrors] {
         let sample = state.withLock { $0.sample }
-        return sampledTasks(in: await session.snapshot().store).reduce(into: [:]) {
-            $0[$1.service.id] = ReleaseErrors(of: $1, in: sample)
-        }
+        return sample.comparisons(of: sampledTasks(in: await session.snapshot().store))
     }
 
     /// Reads each log that is due now, and returns whether there was any.

@@ -161,17 +161,10 @@ struct PlanResponse {
 
     /// Returns the number of tasks that the item replaces or stops.
     private func restarts(_ item: StackPlan.Item) -> Int {
-        guard item.kind == .service, let service = store.service(named: item.name) else { return 0 }
-        let running = store.tally(of: service.id).running
-        switch item.change {
-        case .leftOver(isPruned: true), .change(_, .replaced): return running
-        case .change(let fields, _):
-            guard let field = fields.first(where: { $0.field == "replicas" }),
-                let old = Int(field.old), let new = Int(field.new)
-            else { return 0 }
-            return max(0, min(running, old) - new)
-        default: return 0
+        guard item.kind == .service, item.change == .leftOver(isPruned: true) else {
+            return item.restarts
         }
+        return store.service(named: item.name).map { store.tally(of: $0.id).running } ?? 0
     }
 }
 

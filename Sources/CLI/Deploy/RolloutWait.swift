@@ -214,7 +214,9 @@ struct RolloutWait: Sendable {
     /// Whether a service has a temporary update config, which skep must stay running to restore.
     func needsSupervision(_ watch: RolloutWatch) async -> Bool {
         let store = await session.snapshot().store
-        return watch.services.contains { store.service($0.id)?.spec.needsSupervision == true }
+        return watch.services.contains {
+            store.service($0.id).map { $0.spec.needsSupervision || $0.isPartlyStarted } == true
+        }
     }
 
     /// Returns the current state of the services without waiting.

@@ -1,3 +1,4 @@
+import Stacks
 import Basics
 import ClusterSession
 import Localization
@@ -14,6 +15,7 @@ extension ClusterSession {
     )
         async -> FindingList
     {
+        await sampleErrors(in: &cluster)
         let findings = FindingList(cluster, withRisks: withRisks, adding: others)
         let tasks = cluster.unreadCrashes(of: findings.listed, at: .now)
         guard !tasks.isEmpty, cluster.snapshot.lostContact == nil else { return findings }
@@ -29,6 +31,27 @@ extension ClusterSession {
             for await (service, crash) in group { cluster.crashes[service] = crash }
         }
         return FindingList(cluster, withRisks: withRisks, adding: others)
+    }
+
+    /// Reads the logs of the recent releases that are due, all within one time limit.
+    private func sampleErrors(in cluster: inout ClusterState) async {
+        guard cluster.snapshot.lostContact == nil else { return }
+        let now = cluster.snapshot.now
+        let services = SampledTasks.recent(in: cluster.store, now: now)
+        cluster.errorSample.forgetTasks(removedFrom: cluster.store)
+        let due = cluster.errorSample.due(
+            in: services,
+            atLeastEvery: ErrorSample.backgroundInterval,
+            now: now
+        )
+        let deadline = ContinuousClock.now + Crash.timeout
+        let logs = await due.mapAtOnce(atMost: 8) { task in
+            await FailureDetails.within(deadline - .now) {
+                await self.logs(ErrorSample.request(for: task)).reduce([], +)
+            }
+        }
+        for (task, log) in zip(due, logs) { cluster.errorSample.store(log, of: task, at: now) }
+        cluster.releaseErrors = cluster.errorSample.comparisons(of: services)
     }
 
     /// Reads the logs of the proxies in front of a service.

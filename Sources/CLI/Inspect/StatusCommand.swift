@@ -52,8 +52,10 @@ struct StatusCommand: ScriptCommand {
         try await run.run { session in
             var cluster = await session.stateWithOutages()
             let snapshot = cluster.snapshot
-            func end(_ severity: Finding.Severity?) -> SkepExitCode {
-                let isWrong = setsExitCode && (severity ?? .note) > .note
+            func end(_ findings: FindingList) -> SkepExitCode {
+                let isWrong =
+                    setsExitCode
+                    && findings.all.contains { $0.kind.setsExitCode && $0.severity > .note }
                 return isWrong || snapshot.storageFailure != nil ? .failed : .done
             }
             if looksForRisks {
@@ -79,7 +81,7 @@ struct StatusCommand: ScriptCommand {
                     checks.page(width: printing.width),
                     or: Self.checksResponse(checks)
                 )
-                return end(checks.severity)
+                return end(checks)
             }
             cluster.disks = await NodeEngines.using(session) {
                 await session.measureDisks(with: $0, after: start)
@@ -94,7 +96,7 @@ struct StatusCommand: ScriptCommand {
             let copies = await Self.volumeCopies(for: findings.all, in: cluster, session)
             report.remarks.insert(contentsOf: copies.map { .init($0) }, at: 0)
             try output.print(report, after: progress)
-            return end(findings.severity)
+            return end(findings)
         }
     }
 

@@ -1,3 +1,5 @@
+import Operations
+import Localization
 import ArgumentParser
 import Basics
 import ClusterSession
@@ -12,7 +14,7 @@ import SwarmModel
 struct WhyCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "why",
-        abstract: "Explain a task's failure or placement.",
+        abstract: "Explain the state of a service, task or node.",
         discussion: """
             For a task that has exited, or that replaced a failed task, it shows the exit code \
             and its meaning, memory usage, health checks and last log lines from the node's \
@@ -27,14 +29,17 @@ struct WhyCommand: ScriptCommand {
             where the next replica would run. It shows the result of each scheduler filter for \
             every node.
 
+            For a node that is down, it tests SSH and the engine, and asks the engine about its swarm.
+
             Examples:
               skep why web
               skep why web.3
+              skep why node2
             """
     )
 
     @Argument(
-        help: ArgumentHelp("Task, such as web.3, or service.", valueName: "task|service"),
+        help: ArgumentHelp("Task, such as web.3, service or node.", valueName: "task|service|node"),
         completion: .services
     )
     var name: String
@@ -47,8 +52,12 @@ struct WhyCommand: ScriptCommand {
         let start = ContinuousClock.now
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
-            let question = try WhyQuestion(name, in: snapshot, at: .now)
             var cluster = ClusterState(snapshot, receivedAt: .now)
+            if let node = cluster.nodeToExplain(name) {
+                try await explain(node, in: cluster, session, progress)
+                return .done
+            }
+            let question = try WhyQuestion(name, in: snapshot, at: .now)
             if FindingList(cluster).problems.contains(where: { $0.service == question.service }) {
                 cluster.disks = await NodeEngines.using(session) {
                     await session.measureDisks(with: $0, after: start)
@@ -79,6 +88,28 @@ struct WhyCommand: ScriptCommand {
             )
             return .done
         }
+    }
+
+    private func explain(
+        _ node: Node,
+        in cluster: ClusterState,
+        _ session: any ClusterSession,
+        _ progress: ProgressLine
+    ) async throws {
+        let contact =
+            NodeWhy.needsContact(node)
+            ? await NodeEngines.using(session) { await $0.contact(with: node) } : nil
+        let findings = FindingList(cluster).all.filter { $0.id == node.id.description }
+        let why = NodeWhy(node, contact: contact, findings: findings, in: cluster)
+        var response = CommandReport(schema: "skep.why-node/1", list: "Findings", titles: [])
+        response.facts = [
+            .init(key: "NodeID", value: .string(node.id.description)),
+            .init(key: "Answer", value: .string(why.answer.english)),
+            .init(key: "WayOut", value: .string(why.fixes.text.english)),
+        ]
+        response.rows = StatusCommand.response(findings, listed: findings, summary: []).rows
+        let printing = PagePrinting(output: output, progress: progress)
+        try printing.print(why.page(width: printing.width), or: response)
     }
 
     private static func response(

@@ -15,6 +15,8 @@ struct ChangeRunner: Sendable {
     var accepted: [RiskAcceptance] = []
     var isDryRun = false
     var waits = false
+    /// Whether the requests continue without a service that holds a release.
+    var skipsHeldServices = true
     /// The new images that the registry does not have, which a forecast would assume to run.
     var missingImages: Set<String> = []
 
@@ -41,7 +43,7 @@ struct ChangeRunner: Sendable {
             (request: $0, plan: $0.plan(in: before, accepting: accepted, inventories: inventories))
         }
         var runner = self
-        if !work.allSatisfy({ $0.plan.skipReason != nil }) {
+        if skipsHeldServices, !work.allSatisfy({ $0.plan.skipReason != nil }) {
             runner.wait.skipped = work.compactMap(\.plan.skipReason)
             work.removeAll { $0.plan.skipReason != nil }
         }
@@ -94,30 +96,38 @@ struct ChangeRunner: Sendable {
         if let finish { return try await finish(watch) }
         let isTemporary =
             drafts.contains { $0.joinsRollback || !$0.rollbacks.isEmpty }
-            || sent.values.contains(where: \.isPinnedForUpdate)
+            || sent.values.contains {
+                $0.isPinnedForUpdate || $0.stoppedCount != nil && $0.mode.replicas != 0
+            } || drafts.flatMap(\.services).contains(where: \.isPartlyStarted)
         guard !waits, isTemporary, await wait.needsSupervision(watch) else {
             return try await output.finish(watch, waits: waits, wait)
         }
         return try await output.finish(wait.supervise(watch), after: progress)
     }
 
-    /// Names the services that keep a temporary update config if the work is interrupted or times out.
+    /// Names the services that still have a temporary update config when the work ends.
     func reportingTemporaryConfigs(
         of specs: [ServiceSpec],
         _ work: () async throws -> SkepExitCode
     ) async throws -> SkepExitCode {
         try Task.checkCancellation()
-        var end: SkepExitCode?
+        var names = specs.filter(\.needsSupervision).map(\.name).uniqued()
         defer {
-            let names = specs.filter(\.needsSupervision).map(\.name).uniqued()
-            if !names.isEmpty, end.map({ $0 == .timedOut }) ?? Task.isCancelled {
+            if !names.isEmpty {
                 progress.warn(
                     "skep: a temporary update config stays on \(Amount.list(names)), and docker would use it for the next update. To remove it, run skep wait \(names.joined(separator: " "))"
                 )
             }
         }
-        end = try await work()
-        return end ?? .failed
+        do {
+            let end = try await work()
+            let store = await session.snapshot().store
+            names.removeAll { store.service(named: $0)?.spec.needsSupervision != true }
+            return end
+        } catch {
+            if !Task.isCancelled { names = [] }
+            throw error
+        }
     }
 
     private func inventories(for requests: [any ChangeRequest], in snapshot: ClusterSnapshot) async
@@ -198,7 +208,8 @@ struct ChangeRunner: Sendable {
             if case .scale(let count) = request.kind { replicas[request.id] = count }
             if [.stop, .start].contains(request.kind) {
                 let spec = sent[request.id] ?? services.first { $0.id == request.id }?.spec
-                replicas[request.id] = spec?.mode.replicas
+                replicas[request.id] =
+                    (request.kind == .start ? spec?.stoppedCount : nil) ?? spec?.mode.replicas
             }
             if case .rollback = request.kind, sent[request.id] == nil { joined.insert(request.id) }
         }

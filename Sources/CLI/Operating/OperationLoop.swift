@@ -1,3 +1,5 @@
+import SwarmStore
+import Localization
 import Basics
 import ClusterSession
 import Operations
@@ -48,6 +50,7 @@ struct OperationLoop<Work: ClusterOperation> {
         var interruption: (any Error)?
         var lastError: String?
         var removesOrphans = true
+        var updated: [ServiceID] = []
         repeat {
             if Task.isCancelled || isStopped(), interruption == nil {
                 interruption = CancellationError()
@@ -69,6 +72,7 @@ struct OperationLoop<Work: ClusterOperation> {
                 runner.receive(result, now: await session.snapshot().now)
             }
             if commands.first?.command.service != nil { removesOrphans = false }
+            updated += commands.compactMap(\.command.service)
             if let error = runner.lastError, error != lastError, runner.rejection == nil,
                 !Task.isCancelled
             {
@@ -84,6 +88,16 @@ struct OperationLoop<Work: ClusterOperation> {
         } while !runner.isOver
         await effects.stop()
         if let interruption { throw interruption }
+        await warnOfKeptConstraints(in: updated.uniqued())
+    }
+
+    private func warnOfKeptConstraints(in services: [ServiceID]) async {
+        let snapshot = await session.snapshot()
+        for service in services.compactMap({ snapshot.store.service($0) })
+        where service.spec.marker == nil && service.previousSpec?.marker != nil {
+            let tomorrow = WriteEffect(resending: service, in: snapshot.store, now: snapshot.now)
+            if let warning = tomorrow.leftoverWarning { progress.warnOnce(warning.english) }
+        }
     }
 
     /// Shows the operation's status, or why it cannot continue.

@@ -145,7 +145,7 @@ extension NodeEngines {
         }
     }
 
-    private static func info(of target: EngineTarget) async -> Result<JSONValue, FailedConnection> {
+    static func info(of target: EngineTarget) async -> Result<JSONValue, FailedConnection> {
         var engine: EngineConnection
         do throws(AttachError) {
             engine = try await EngineConnection.open(target, isQuick: true)

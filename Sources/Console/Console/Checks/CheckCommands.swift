@@ -94,6 +94,7 @@ struct CheckCache: Sendable {
         let unreadable: [UnreadableObject]
         let outages: NodeOutages
         let crashes: [ServiceID: Crash]
+        let newErrors: [ServiceID: String]
         let disks: Int
 
         init(_ cluster: ClusterState) {
@@ -106,6 +107,9 @@ struct CheckCache: Sendable {
             unreadable = snapshot.unreadable
             outages = cluster.outages
             crashes = cluster.crashes
+            newErrors = cluster.releaseErrors.compactMapValues {
+                $0.isPastStartup ? $0.messages.first?.text : nil
+            }
             disks = cluster.disks.findingsVersion
         }
     }

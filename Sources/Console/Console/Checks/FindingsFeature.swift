@@ -28,7 +28,9 @@ struct FindingsFeature: ConsoleFeature {
 
     /// A likely cause, or else the worst problem of a service, or else any other problem, or else an operation in progress.
     var headline: Finding? {
-        all.first { $0.followers > 0 } ?? problems.first { $0.kind.scope == .service } ?? problems
+        all.first { $0.kind == .quorum || $0.followers > 0 } ?? problems.first {
+            $0.kind.scope == .service
+        } ?? problems
             .first
             ?? all.first { $0.operation != nil }
     }
@@ -87,7 +89,7 @@ struct FindingsFeature: ConsoleFeature {
 
 extension Finding {
     fileprivate func canExpire(in cluster: ClusterState, at now: Moment) -> Bool {
-        if [.deployment, .heartbeat].contains(kind) || operation != nil { return true }
+        if [.deployment, .heartbeat, .marker].contains(kind) || operation != nil { return true }
         if kind == .clock { return severity > .note }
         guard kind == .replicas, let service = ServiceID(id).flatMap({ cluster.store.service($0) })
         else { return false }

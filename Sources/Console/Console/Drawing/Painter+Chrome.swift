@@ -84,7 +84,7 @@ extension Painter {
     }
 
     /// Without a quorum, node and task status is not updated.
-    private var isBlind: Bool {
+    var isBlind: Bool {
         guard let cluster = known else { return false }
         return model.connection == .connected && !cluster.isWithoutSwarm
             && !cluster.snapshot.managers.hasQuorum

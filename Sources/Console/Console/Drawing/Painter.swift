@@ -50,6 +50,7 @@ struct Painter {
         drawCrumbs(in: layout.crumbs)
         drawLesson(in: layout.lesson)
         drawPage(in: layout.content)
+        if isBlind { dimHealthyCells(in: layout.content) }
         drawTimeline(in: layout.timeline)
         drawFooter()
         drawToasts()
@@ -67,6 +68,15 @@ struct Painter {
         case .logs(let page): drawLogs(page, in: rect)
         case .text(let text) where text.content == .updates: drawUpdates(text)
         case .text(let text): drawText(text, in: rect)
+        }
+    }
+
+    /// The last known status must not look like the present one.
+    private mutating func dimHealthyCells(in rect: Rect) {
+        for row in rect.rowRange {
+            for (column, cell) in grid.row(row).enumerated() where cell.role == .ok {
+                grid.restyle(Rect(row: row, column: column, rows: 1, columns: 1), role: .dim)
+            }
         }
     }
 

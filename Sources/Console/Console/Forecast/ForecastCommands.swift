@@ -28,13 +28,16 @@ enum ForecastCommands {
             return try printsReport ? model.runSubcommand(call) : model.openWhatIf(call)
         },
         Command(
-            "why TASK|SERVICE",
-            "explain a task's state and placement, or where a service's next replica would run",
+            "why TASK|SERVICE|NODE",
+            "explain the state of a task, service or node, and where a replica would run",
             docker: "docker service ps --no-trunc SERVICE",
             arguments: [.task],
             counts: 1...1
         ) { model, call throws(PromptError) in
             let resolver = try model.resolver()
+            if resolver.cluster.nodeToExplain(call.word(0)) != nil {
+                return try model.runSubcommand(call)
+            }
             if let service = try? resolver.service(call.word(0)) {
                 return model.openWhy(resolver.cluster.openQuestion(about: service.id))
             }

@@ -5,7 +5,7 @@ import Reports
 import SwarmModel
 import SwarmStore
 
-/// Samples the logs of the releases on the screen, and compares their errors.
+/// Samples the logs of the releases on the screen and of the last hour, and compares their errors.
 struct ErrorSampleFeature: ConsoleFeature {
     private struct Read {
         let stream: LogStreamID
@@ -14,11 +14,8 @@ struct ErrorSampleFeature: ConsoleFeature {
         var lines: [LogLine] = []
     }
 
-    /// The number of services that are sampled, the latest updates first.
-    private static let serviceLimit = 8
-    /// How long after its update a service is sampled without being selected.
-    private static let watchTime = Duration.seconds(900)
     private static let pause = Duration.seconds(1)
+    private static let backgroundPause = Duration.seconds(5)
 
     /// The selected service or stack, or `nil` if the screen shows no releases.
     private var subject: ObjectReference?
@@ -47,9 +44,13 @@ struct ErrorSampleFeature: ConsoleFeature {
     }
 
     private static func sync(_ model: inout ConsoleModel) -> [ConsoleEffect] {
-        guard [.rollout, .stackRollout, .updates, .stackUpdates].contains(model.surface),
-            model.history.past == nil, let shown = model.selection
-        else { return model.errorSample.reset() }
+        guard model.history.past == nil, model.replay == nil else {
+            return model.errorSample.reset()
+        }
+        let showsReleases = [.rollout, .stackRollout, .updates, .stackUpdates].contains(
+            model.surface
+        )
+        let shown = showsReleases ? model.selection : nil
         if shown != model.errorSample.subject, model.updateList.settlesAt == nil {
             model.errorSample.subject = shown
             model.errorSample.nextLook = nil
@@ -63,37 +64,33 @@ struct ErrorSampleFeature: ConsoleFeature {
         guard let store = model.cluster?.store,
             model.errorSample.nextLook.map({ model.now >= $0 }) ?? true
         else { return effects }
-        let services = sampledServices(of: shown, in: model).compactMap { store.service($0) }
-            .compactMap { SampledTasks(of: $0, in: store) }
+        let selected = (shown.map { selectedServices(of: $0, in: model) } ?? [])
+            .compactMap { store.service($0) }.compactMap { SampledTasks(of: $0, in: store) }
+        let recent = SampledTasks.recent(in: store, now: now)
         model.errorSample.sample.forgetTasks(removedFrom: store)
         let sample = model.errorSample.sample
-        model.errorSample.errors = services.reduce(into: [:]) {
-            $0[$1.service.id] = ReleaseErrors(of: $1, in: sample)
-        }
-        model.errorSample.nextLook = model.now + pause
-        guard let task = sample.next(in: services, now: now) else { return effects }
+        model.errorSample.errors = sample.comparisons(of: recent + selected)
+        model.cluster?.releaseErrors = sample.comparisons(of: recent)
+        model.errorSample.nextLook = model.now + (showsReleases ? pause : backgroundPause)
+        let next =
+            showsReleases
+            ? sample.next(in: selected + recent, now: now)
+            : sample.due(in: recent, atLeastEvery: ErrorSample.backgroundInterval, now: now).first
+        guard let task = next else { return effects }
         let stream = model.takeStreamID()
         let deadline = model.now + ErrorSample.timeout
         model.errorSample.read = Read(stream: stream, task: task, deadline: deadline)
         return effects + [.openLogs(ErrorSample.request(for: task), stream)]
     }
 
-    /// Returns the selected services, and the listed ones that are new or already have a warning.
-    private static func sampledServices(of subject: ObjectReference, in model: ConsoleModel)
+    /// Returns the updated services of the selection, the latest updates first.
+    private static func selectedServices(of subject: ObjectReference, in model: ConsoleModel)
         -> [ServiceID]
     {
-        func age(_ id: ServiceID) -> Duration? {
-            guard let update = model.updates[id], update.kind == .update else { return nil }
-            return model.clusterNow - update.end
+        let updates = model.rollouts.trackers(of: subject).map(\.service.id).compactMap { id in
+            model.updates[id].flatMap { $0.kind == .update ? (id: id, end: $0.end) : nil }
         }
-        let selected = model.rollouts.trackers(of: subject).map(\.service.id)
-            .compactMap { id in age(id).map { (id: id, age: $0) } }
-            .sorted { $0.age < $1.age }.map(\.id)
-        let listed = model.updateList.items.compactMap(\.subject.service).filter { id in
-            guard let age = age(id) else { return false }
-            return age < watchTime || model.errorSample.errors[id]?.isWarning == true
-        }
-        return Array((selected + listed).uniqued().prefix(serviceLimit))
+        return updates.sorted { $0.end > $1.end }.prefix(SampledTasks.serviceLimit).map(\.id)
     }
 
     private mutating func endRead(isComplete: Bool, at now: Moment) -> [ConsoleEffect] {

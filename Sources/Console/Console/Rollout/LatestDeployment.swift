@@ -9,9 +9,6 @@ import SwarmStore
 struct LatestDeployment: Sendable {
     typealias Member = (service: Service, update: LatestUpdate)
 
-    /// The longest gap between the updates of two services that belong to one deployment.
-    private static let longestGap = Duration.seconds(60)
-
     /// The number in the stack's history, if skep has recorded the deployment.
     let number: Int?
     let services: Set<ServiceID>
@@ -21,10 +18,15 @@ struct LatestDeployment: Sendable {
     init(of stack: String, among members: [Member], in cluster: ClusterState) {
         let entry = StackEntry.all(of: stack, in: cluster.store).last
             .flatMap { Self.isLatest($0, among: members) ? $0 : nil }
-        let start = entry?.createdAt ?? Self.start(of: members.map(\.update))
+        let start = entry?.createdAt ?? members.map(\.update.start).max() ?? .zero
+        let together =
+            entry == nil && members.count > 1
+            ? StackLog(of: stack, in: cluster.store, now: cluster.snapshot.now).unrecordedServices
+            : nil
         let current = members.filter { member in
             let isUnfinished = cluster.diagnosis(of: member.service).hasUnfinishedUpdate
-            return isUnfinished || member.update.start >= start
+            return isUnfinished
+                || together?.contains(member.service.name) ?? (member.update.start >= start)
         }
         number = entry?.number
         services = Set(current.map(\.service.id))
@@ -44,16 +46,6 @@ struct LatestDeployment: Sendable {
                 }
                 return sent.task.container.image == update.oldImage
             }
-    }
-
-    /// Returns the start of the updates that led up to the latest one.
-    private static func start(of updates: [LatestUpdate]) -> Moment {
-        var start = updates.map(\.start).max() ?? .zero
-        for update in updates.sorted(by: { $0.end > $1.end }) where update.end + longestGap >= start
-        {
-            start = min(start, update.start)
-        }
-        return start
     }
 }
 

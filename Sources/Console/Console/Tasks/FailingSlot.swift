@@ -62,11 +62,10 @@ struct FailingSlot {
 
     var error: CellText { CellText(cluster.briefError(of: previous ?? task)?.safe ?? "", .bad) }
 
-    /// The failures of this release that Swarm still lists, such as `4 in 1m`.
+    /// The failures in a row that Swarm still lists, such as `4 in 1m`.
     var failures: CellText {
-        let failed = cluster.store.tasks(of: task.serviceID, in: task.slotKey).filter {
-            $0.hasFailed && !$0.isEvicted && $0.spec == task.spec
-        }
+        let slot = cluster.store.tasks(of: task.serviceID, in: task.slotKey)
+        let failed = cluster.store.presentFailures(in: slot, now: now)
         guard let first = failed.first else { return .empty }
         let period = Age.text(now - first.meta.createdAt)
         return CellText(localized("\(failed.count) in \(period)"), .bad)

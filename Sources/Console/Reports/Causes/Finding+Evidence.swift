@@ -88,11 +88,9 @@ extension ServiceDiagnosis {
         }
         let current = store.tasks(of: service.id).filter { $0.spec == service.taskSpec }
         guard !current.contains(where: { $0.isRefused && $0.isDesired }) else { return [] }
-        let failed = current.filter(\.hasFailed).sorted { $0.meta.createdAt < $1.meta.createdAt }
-        // A slot that runs again has recovered, unless it is in a restart loop.
-        let open = failed.filter { task in
-            tasks == .restarting || !current.contains { $0.slotKey == task.slotKey && $0.isServing }
-        }
+        let open = SlotStatus.all(of: service, in: store, now: now).filter { $0.state != .steady }
+            .flatMap(\.failures).filter { $0.spec.value.effect(of: service.spec.task) != .replaced }
+            .sorted { $0.meta.createdAt < $1.meta.createdAt }
         return open.last?.hasRun == true ? open.filter(\.hasRun) : []
     }
 }

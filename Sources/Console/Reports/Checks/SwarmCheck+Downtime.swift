@@ -49,10 +49,10 @@ extension SwarmCheck {
             let isOldProxy = context.services.contains { TraefikLabel.isOldProxy($0.spec) }
             return context.services.compactMap { service in
                 TraefikLabel(missingIn: service.userSpec, isOldProxy: isOldProxy).map { label in
-                    let edit = ServiceEdit.label(KeyEdit(name: label.rawValue, value: "true"))
+                    // Without IPVS the label takes a working route down, so there is no command to paste.
                     let title: LocalizedText =
-                        "if skep network check --probe finds that the virtual IPs work, route to them"
-                    return context.match(service, "", Fix(title, .change(service, edit)))
+                        "only if skep network check --probe finds that the virtual IPs work, add the label \(label.rawValue)=true"
+                    return context.match(service, "", Fix(title))
                 }
             }
         },

@@ -35,9 +35,14 @@ extension SwarmCheck {
             // A service that has already left its data has its own finding, with another node.
             guard canMove, location.left == nil
             else { return nil }
+            let data: LocalizedText =
+                "\(Amount.list(volumes)) on \(Amount.list(homes.map(\.displayName)))"
+            let isDue = WriteEffect(resending: service, in: store, now: context.now).loginMovesData
             return context.match(
                 service,
-                "\(Amount.list(volumes)) on \(Amount.list(homes.map(\.displayName)))",
+                isDue
+                    ? "\(data); the next deployment with new registry credentials restarts it"
+                    : data,
                 Fix(
                     "pin the service to the nodes that have its data",
                     .pinning(service, to: homes, in: store)

@@ -36,6 +36,9 @@ package struct ClusterState: Sendable {
     package var inventories: [NodeID: NodeInventory] = [:]
     /// What the log of each failing service has shown, as far as a reader has loaded it.
     package var crashes: [ServiceID: Crash] = [:]
+    /// The errors in the logs of recent releases, and their comparison with the releases before.
+    package var errorSample = ErrorSample()
+    package var releaseErrors: [ServiceID: ReleaseErrors] = [:]
     /// The errors of each proxy, as far as a reader has loaded them.
     package var proxyLogs: [ServiceID: ProxyLog] = [:]
     /// The user of the console, who owns the pauses and canaries that its dialogs start.

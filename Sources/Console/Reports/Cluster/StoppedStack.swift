@@ -1,3 +1,4 @@
+import ClusterSession
 import Basics
 import Localization
 import Operations
@@ -28,9 +29,12 @@ extension Finding {
             let services = ids.compactMap { cluster.store.service($0) }
             guard let stack = StoppedStack(of: services, in: cluster.store) else { return nil }
             let names = Amount.list(stack.stopped.map(\.name), limit: 3)
+            let isInterrupted = stack.stopped.contains {
+                $0.isPartlyStarted && cluster.snapshot.now - $0.meta.updatedAt > .seconds(10)
+            }
             return Finding(
                 .stoppedStack,
-                .note,
+                isInterrupted ? .warning : .note,
                 Subject(.stack(name), name),
                 stack.isComplete ? "stopped" : "partly stopped (\(names))",
                 fixes: [Fix("start it", .run("skep stack start \(name)"))]

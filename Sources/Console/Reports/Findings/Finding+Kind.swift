@@ -18,6 +18,8 @@ extension Finding {
         package var alertsFrom = Severity.warning
         /// Whether an alert waits for `--after`, because the condition is normal for a short time.
         package var mustLast = false
+        /// Whether the evidence is certain enough to fail `status --exit-code`.
+        package var setsExitCode = true
         /// The text of the alert when the condition has ended.
         package var resolution = "resolved"
         /// The heading under which a page lists all findings of this kind together.
@@ -35,7 +37,8 @@ extension Finding.Kind {
     package static let all =
         [
             contact, quorum, managers, caution, node, heartbeat, clock, availability, drain,
-            maintenance, replicas, stopped, rollout, rebalance, marker, volume, socket, port,
+            maintenance, replicas, stopped, rollout, errors, rebalance, marker, volume, socket,
+            port,
             deployment, stoppedStack, disk,
             network, subnet, virtualIPs, ingressPorts, closedPorts, unchecked, unprobed,
         ] + SwarmCheck.all.map(\.kind).uniqued()
@@ -96,6 +99,13 @@ extension Finding.Kind {
         name: "rollout",
         scope: .service,
         resolution: "update has resumed or completed"
+    )
+    /// A release of the last hour logs errors that the one before it did not.
+    package static let errors = Self(
+        name: "new-errors",
+        scope: .service,
+        setsExitCode: false,
+        resolution: "no longer logs new errors"
     )
     package static let rebalance = Self(name: "rebalance", scope: .service, alertsFrom: .failure)
     /// A temporary change that skep made to a service's spec needs attention.

@@ -32,9 +32,14 @@ extension Finding {
     }
 
     private static func aboutMarker(of service: Service, in store: Store, now: Moment) -> Finding? {
+        // Swarm carries out an update, whose temporary settings are as intended until it ends.
+        var isRunning: Bool {
+            service.spec.needsSupervision && !UpdatePause.isPaused(service)
+                && Claim.active(on: service, in: store, now: now) != nil
+        }
         func finding(_ kind: Kind, _ text: LocalizedText, _ fixes: [Fix]) -> Finding {
             let row = service.spec.marker?.kind.isPin == true ? "pinned" : "temporary spec"
-            return Self(kind, .warning, service, row: row, text, fixes)
+            return Self(kind, isRunning ? .note : .warning, service, row: row, text, fixes)
         }
         guard let marker = service.spec.marker else {
             guard let label = service.spec.invalidMarkerLabel else { return nil }
@@ -127,7 +132,7 @@ extension Finding {
         }
         return Self(
             .marker,
-            .warning,
+            claim?.state == .running ? .note : .warning,
             service,
             row: "volume move",
             "is pinned to \(node) by a volume move that is in progress or was interrupted",
@@ -157,7 +162,7 @@ extension Finding {
             isInterrupted ? "is held by \(command), which was interrupted" : "is held by \(command)"
         return Self(
             .marker,
-            isInterrupted ? .failure : .warning,
+            isInterrupted ? .failure : claim?.state == .running ? .note : .warning,
             service,
             row: "volume \(transfer.verb)",
             text,
@@ -200,7 +205,14 @@ extension [Finding] {
             if finding.kind == .maintenance {
                 self[index].operation = Claim(ofMaintenanceIn: store, now: now)
             } else if let service = ServiceID(finding.id).flatMap({ store.service($0) }) {
-                self[index].operation = Claim(of: service, in: store, now: now)
+                let claim = Claim(of: service, in: store, now: now)
+                self[index].operation = claim
+                // A backup, a restore or a move stops and starts the service on purpose.
+                guard claim?.kind == .volumeMove, claim?.state == .running,
+                    finding.kind == .replicas,
+                    SlotStatus.all(of: service, in: store, now: now).allSatisfy(\.failures.isEmpty)
+                else { continue }
+                self[index].markAsPlanned()
             } else if let node = NodeID(finding.id).flatMap({ store.node($0) }) {
                 self[index].operation = Claim(of: node, in: store, now: now)
             }

@@ -15,6 +15,7 @@ extension Finding {
         found += aboutOperations(on: service, in: cluster.store, now: cluster.snapshot.now)
         found += [
             aboutTasks(diagnosis, in: cluster, isBrief: isBrief), aboutHiddenRestarts(diagnosis),
+            aboutNewErrors(diagnosis, in: cluster, isBrief: isBrief),
         ]
         .compactMap(\.self)
         return found

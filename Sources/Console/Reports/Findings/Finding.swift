@@ -112,7 +112,7 @@ package struct Finding: Hashable, Sendable {
         (cause.isEmpty && kind != .node && kind.title == nil ? fixes.text : cause).english
     }
 
-    /// Whether something is wrong now, which the header counts and which fails `status --exit-code`.
+    /// Whether something is wrong now, which the header counts.
     package var isProblem: Bool { !kind.isRisk && severity > .note }
 
     /// Whether the finding is a problem, or the intended state that problems follow from.

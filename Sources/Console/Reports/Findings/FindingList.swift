@@ -58,8 +58,12 @@ package struct FindingList: Sendable {
         var found = Self.observed(context, trackers) + others + checks.flatMap { $0.look(context) }
         let forgotten = Set(found.filter { $0.kind == SwarmCheck.forgottenNodes.kind }.map(\.id))
         found.removeAll { $0.kind == .availability && forgotten.contains($0.id) }
-        listed = CauseChain.ordered(found.joinParts(in: store).bySeverity, in: cluster)
-        all = Self.sharingCauses(of: listed, with: found).bySeverity
+        // A lost quorum comes first, because it blocks every other fix.
+        let ordered = CauseChain.ordered(found.joinParts(in: store).bySeverity, in: cluster)
+        listed = ordered.movingToEnd { $0.kind != .quorum }
+        all = Self.sharingCauses(of: listed, with: found).bySeverity.movingToEnd {
+            $0.kind != .quorum
+        }
     }
 
     private static func observed(_ context: CheckContext, _ trackers: RolloutTrackers?) -> [Finding]

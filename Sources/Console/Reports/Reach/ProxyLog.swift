@@ -39,10 +39,10 @@ package struct ProxyLog: Sendable {
     func isCurrent(at now: WallTime) -> Bool { now - readAt < Self.freshness }
 
     /// Returns the latest different errors that have one of the names, newest first.
-    func errors(naming names: Set<String>, since start: Moment) -> [Entry] {
+    func errors(naming names: Set<String>) -> [Entry] {
         var found: [(entry: Entry, pattern: [Substring])] = []
         for entry in errors.reversed()
-        where entry.moment >= start && found.count < Self.shownErrors {
+        where found.count < Self.shownErrors {
             let words = StyledText(sanitizing: entry.text.string).text.string.split {
                 !$0.isLetter && !$0.isNumber && !"-_.".contains($0)
             }
@@ -87,7 +87,7 @@ extension ClusterState {
         return Array((found.filter(isNear) + found.filter { !isNear($0) }).prefix(Self.mostProxies))
     }
 
-    /// Returns the errors of a proxy that name a service, since that service last changed.
+    /// Returns the errors of a proxy that name a service.
     func errors(of proxy: Service, about service: Service) -> [ProxyLog.Entry] {
         let tasks = store.tasks(of: service.id).filter(\.isServing)
         let addresses =
@@ -102,6 +102,6 @@ extension ClusterState {
             names += ids.map { TraefikLabels.normalized(service.name) + "-" + $0 }
             names += TraefikLabels(service.spec).definitions.map(\.key.name)
         }
-        return proxyLogs[proxy.id]?.errors(naming: Set(names), since: service.meta.updatedAt) ?? []
+        return proxyLogs[proxy.id]?.errors(naming: Set(names)) ?? []
     }
 }

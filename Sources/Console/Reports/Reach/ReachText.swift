@@ -66,7 +66,7 @@ struct ReachText {
             text.field(
                 "Proxy log",
                 cluster.proxyLogs[proxy.id]?.isEmpty == false
-                    ? "no error of \(proxy.name) has named it since its last update"
+                    ? "no error of \(proxy.name) has named it"
                     : "the log of \(proxy.name) is empty, or was not read"
             )
         }
@@ -85,8 +85,14 @@ struct ReachText {
                 text.respond("The proxy \(proxy.name) has no running task", .warn)
             }
             let errors = cluster.errors(of: proxy, about: service)
-            if !errors.isEmpty {
+            // Traefik logs an error once, so an older one can still apply.
+            if errors.contains(where: { $0.moment >= service.meta.updatedAt }) {
                 text.respond("\(proxy.name) has logged errors that name it", .warn)
+            } else if !errors.isEmpty {
+                text.respond(
+                    "\(proxy.name) logged errors that name it before its last update, which may have fixed them",
+                    .warn
+                )
             }
             for error in errors {
                 let age = Age.text(max(.zero, cluster.snapshot.now - error.moment))

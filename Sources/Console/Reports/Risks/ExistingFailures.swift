@@ -10,6 +10,8 @@ package struct ExistingFailures: Sendable {
     package let names: [String]
     /// The names without the services whose spec the change replaces, which it is meant to fix.
     private let others: [String]
+    /// The services whose failures likely follow from one that the change repairs.
+    private let recovering: [String]
     private let areUnaffected: Bool
 
     package init(besides forecast: Forecast? = nil, in cluster: ClusterState) {
@@ -28,17 +30,37 @@ package struct ExistingFailures: Sendable {
             guard let planned = specs[service.id] else { return true }
             return planned == service.userSpec
         }
-        others = untouched.map(\.name)
+        let repaired = Set(failing.map(\.id)).subtracting(untouched.map(\.id)).union(returning)
+        let recovering = untouched.isEmpty ? [] : Self.followers(of: repaired, in: cluster)
+        self.recovering = recovering
+        others = untouched.map(\.name).filter { !recovering.contains($0) }
         let changed = forecast.map { Set($0.replicas.map(\.service)) }
         // The repair of one service can also repair those that need it.
-        let repairsNothing = returning.isEmpty && untouched.count == failing.count
-        areUnaffected = repairsNothing && changed?.isDisjoint(with: untouched.map(\.id)) == true
+
+        areUnaffected = repaired.isEmpty && changed?.isDisjoint(with: untouched.map(\.id)) == true
+    }
+
+    private static func followers(of causes: Set<ServiceID>, in cluster: ClusterState) -> [String] {
+        if causes.isEmpty { return [] }
+        let names = causes.compactMap { cluster.store.service($0)?.name }
+        var followers: [String] = []
+        // The list has each cause before the problems that follow from it.
+        for finding in FindingList(cluster, trackers: RolloutTrackers()).listed {
+            guard let origin = finding.origin, origin.source != nil,
+                (names + followers).contains(origin.through)
+            else { continue }
+            followers.append(finding.name)
+        }
+        return followers.uniqued().filter { !names.contains($0) }
     }
 
     package var text: LocalizedText? {
-        if others.isEmpty { return nil }
         let list = Amount.list(others, limit: 3)
-        return areUnaffected
+        let failing: LocalizedText =
+            areUnaffected
             ? "Already failing, and not affected: \(list)" : "Already failing: \(list)"
+        if recovering.isEmpty { return others.isEmpty ? nil : failing }
+        let likely: LocalizedText = "Likely to recover too: \(Amount.list(recovering, limit: 3))"
+        return others.isEmpty ? likely : "\(likely); \(failing)"
     }
 }

@@ -17,6 +17,14 @@ struct ServiceWarnings {
 
     private var name: String { outlook.name }
 
+    /// The effect of the service's new spec, if the forecast has given it one.
+    private var effect: WriteEffect? {
+        guard let service = store.service(outlook.service), let spec = outlook.spec,
+            spec != service.spec
+        else { return nil }
+        return WriteEffect(of: service, sending: spec, in: store, now: forecast.start)
+    }
+
     private func warning(
         _ cause: Risk.Cause,
         _ text: LocalizedText,
@@ -125,22 +133,16 @@ struct ServiceWarnings {
 
     /// Warns if the change makes two tasks write to one local volume.
     private func writers(_ spec: ServiceSpec) -> Risk? {
-        let volumes = DataUse.exclusiveVolumes(of: spec)
-        guard !volumes.isEmpty else { return nil }
-        let isUpdated = store.service(outlook.service)?.spec.task != spec.task
-        if isUpdated, outlook.before > 0, let overlap = DataUse.overlapWarning(for: spec) {
-            return warning(.secondWriter, overlap)
-        }
+        if DataUse.exclusiveVolumes(of: spec).isEmpty { return nil }
+        if let text = effect?.writersWarning { return warning(.secondWriter, text) }
+        // Only the forecast knows where the tasks of a lost or drained node go.
         func isShared(_ nodes: [NodeID]) -> Bool { Set(nodes).count < nodes.count }
         let before = store.tasks(of: outlook.service).filter { $0.isLive && $0.isDesired }
         let after = tasks.filter { $0.state <= .running && $0.desired <= .running }
         guard isShared(after.compactMap(\.node)), !isShared(before.compactMap(\.nodeID)),
-            !spec.namedVolumes.contains(where: { $0.contains("{{") })
+            !spec.hasVolumePerSlot
         else { return nil }
-        return warning(
-            .secondWriter,
-            "\(name): several tasks on one node will write to volume \(Amount.list(volumes))"
-        )
+        return warning(.secondWriter, DataUse.sharingWarning(for: spec))
     }
 
     private var downtime: Risk? {
@@ -237,15 +239,8 @@ struct ServiceWarnings {
     /// is updated (JOB-6).
     private func job(_ spec: ServiceSpec) -> [Risk?] {
         let running = store.tasks(of: outlook.service).filter(\.isServing)
-        var warnings: [Risk] = []
+        var warnings = [effect?.stoppedRunWarning].compactMap(\.self).map { warning(.job, $0) }
         let remaining = Set(tasks.filter { $0.desired <= .complete }.map(\.id))
-        if spec != store.service(outlook.service)?.spec,
-            running.contains(where: { !remaining.contains($0.id) })
-        {
-            warnings.append(
-                warning(.job, "\(name): running job tasks are stopped, even if unfinished")
-            )
-        }
         for change in forecast.nodes {
             guard let task = running.first(where: { $0.nodeID == change.before.id }) else {
                 continue

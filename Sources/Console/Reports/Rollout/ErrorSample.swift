@@ -6,7 +6,12 @@ package import SwarmStore
 
 /// The tasks whose logs stand for the old and the new release of a service.
 package struct SampledTasks: Sendable {
+    /// The number of services that are sampled without a request for them.
+    package static let serviceLimit = 8
     private static let tasksPerRelease = 3
+    private static let recentTime = Duration.seconds(3_600)
+    /// Choosing the tasks reads all of them, which a larger service makes too slow to repeat.
+    private static let mostTasks = 5_000
 
     package let service: Service
     let old: [SwarmTask]
@@ -19,7 +24,11 @@ package struct SampledTasks: Sendable {
         else { return nil }
         let canary = ServiceCanary(service, in: store)
         let tasks = canary == nil ? store.tasks(of: service.id) : []
-        let isNew = { RolloutTracker.isClean($0, for: service) }
+        // A task keeps the temporary constraint of the update that started it.
+        let isNew = {
+            RolloutTracker.isClean($0, for: service)
+                || $0.spec.value.effect(of: service.spec.task) == .misplaced
+        }
         // An engine does not respond for a node that is down.
         func hasLog(_ task: SwarmTask) -> Bool {
             task.wasStarted && task.nodeID.flatMap(store.node)?.status.state == .ready
@@ -38,6 +47,26 @@ package struct SampledTasks: Sendable {
         new = chosen(current, prefersOldest: true)
         if old.isEmpty { return nil }
     }
+
+    /// Returns the services that were released in the last hour, the latest first.
+    package static func recent(in store: Store, now: Moment) -> [SampledTasks] {
+        let changed = store.services.filter { service in
+            now - service.meta.updatedAt < recentTime && service.previousSpec != nil
+                && store.tally(of: service.id).total <= mostTasks
+        }
+        var found: [SampledTasks] = []
+        for service in changed.sorted(by: { $0.meta.updatedAt > $1.meta.updatedAt })
+        where found.count < serviceLimit {
+            guard let tasks = Self(of: service, in: store), let first = tasks.new.first,
+                now - first.meta.createdAt < recentTime,
+                tasks.old.contains(where: {
+                    !$0.spec.value.runsSameContainers(as: first.spec.value)
+                })
+            else { continue }
+            found.append(tasks)
+        }
+        return found
+    }
 }
 
 /// The errors in the last log lines of some tasks.
@@ -48,7 +77,9 @@ package struct ErrorSample: Sendable {
     package static let lines = 500
     /// The time after which a reader stops waiting for a log.
     package static let timeout = Duration.seconds(3)
-    private static let intervals = Duration.seconds(1)...Duration.seconds(15)
+    /// The longest time between two reads of a log that no screen shows.
+    package static let backgroundInterval = Duration.seconds(60)
+    private static let shortestInterval = Duration.seconds(1)
 
     private(set) var logs: [TaskID: TaskErrors] = [:]
     private var reads: [TaskID: (moment: Moment, isFinal: Bool)] = [:]
@@ -59,17 +90,28 @@ package struct ErrorSample: Sendable {
         LogRequest(target: .task(task.id), follow: false, tail: lines)
     }
 
-    /// Returns the task whose log has been due for the longest time, or `nil` if none is due.
+    /// Returns the tasks whose logs are due, the one that has been due for the longest time first.
     ///
     /// A young task is read more often, because its log is the evidence that is still missing.
-    package func next(in services: [SampledTasks], now: Moment) -> SwarmTask? {
+    package func due(in services: [SampledTasks], atLeastEvery longest: Duration, now: Moment)
+        -> [SwarmTask]
+    {
         let due = services.flatMap { $0.old + $0.new }.compactMap { task -> (SwarmTask, Moment)? in
             guard let read = reads[task.id] else { return (task, Moment(nanoseconds: .min)) }
-            let interval = max(Self.intervals.lowerBound, (now - task.startTime) / 10)
-            let moment = read.moment + min(interval, Self.intervals.upperBound)
+            let interval = max(Self.shortestInterval, (now - task.startTime) / 10)
+            let moment = read.moment + min(interval, longest)
             return read.isFinal || moment > now ? nil : (task, moment)
         }
-        return due.min { $0.1 < $1.1 }?.0
+        return due.sorted { $0.1 < $1.1 }.map(\.0)
+    }
+
+    /// Returns the next log to read for a user who is watching the releases.
+    package func next(in services: [SampledTasks], now: Moment) -> SwarmTask? {
+        due(in: services, atLeastEvery: .seconds(15), now: now).first
+    }
+
+    package func comparisons(of services: [SampledTasks]) -> [ServiceID: ReleaseErrors] {
+        services.reduce(into: [:]) { $0[$1.service.id] = ReleaseErrors(of: $1, in: self) }
     }
 
     package mutating func forgetTasks(removedFrom store: Store) {

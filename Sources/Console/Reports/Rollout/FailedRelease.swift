@@ -17,6 +17,7 @@ package struct FailedRelease: Sendable {
         let (store, state) = (cluster.store, service.updateStatus?.state)
         guard state != .rollbackPaused, service.previousSpec != nil || service.isRolledBackBySwarm
         else { return nil }
+        if cluster.diagnosis(of: service).worksAgain { return nil }
         let history = ReleaseHistory(of: service, in: store, now: cluster.snapshot.now)
         self.service = service.id
         isRolledBack = state != .paused

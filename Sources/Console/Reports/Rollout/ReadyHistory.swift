@@ -109,12 +109,11 @@ package struct ReadyHistory: Sendable {
         for change in changes.sorted(by: { $0.moment > $1.moment }) {
             // The clocks of the nodes can differ from the manager's.
             let moment = max(start, min(change.moment, now))
-            if new.last?.moment != moment { new.append((moment, counts)) }
-            counts = Counts(
-                old: max(0, counts.old - change.by.old),
-                new: max(0, counts.new - change.by.new)
-            )
+            if new.last?.moment != moment { new.append((moment, counts.clamped)) }
+            // The start and the end of a task can have the same time, and then come in any order.
+            counts = Counts(old: counts.old - change.by.old, new: counts.new - change.by.new)
         }
+        counts = counts.clamped
         if points.isEmpty || new.isEmpty && counts != points.last?.counts {
             new.append((max(start, points.last?.moment ?? start), counts))
         }
@@ -148,6 +147,8 @@ package struct ReadyHistory: Sendable {
 }
 
 extension ReadyHistory.Counts {
+    fileprivate var clamped: Self { Self(old: max(0, old), new: max(0, new)) }
+
     fileprivate init(_ count: Int, of task: SwarmTask, _ tracker: RolloutTracker) {
         if tracker.isUpToDate(task) { self.init(new: count) } else { self.init(old: count) }
     }

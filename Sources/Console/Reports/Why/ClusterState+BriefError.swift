@@ -17,10 +17,9 @@ extension ClusterState {
     /// Returns the failed task that a task replaces, unless the slot has recovered.
     package func failure(before task: SwarmTask) -> SwarmTask? {
         let isLoop = restarts.contains(task.slotKey, of: task.serviceID, at: snapshot.now)
-        guard task.isLive, task.state < .running || isLoop, let before = predecessor(of: task),
-            before.hasFailed, !before.isEvicted, before.spec == task.spec
-        else { return nil }
-        return before
+        guard task.isLive, task.state < .running || isLoop, task.isDesired else { return nil }
+        let slot = store.tasks(of: task.serviceID, in: task.slotKey)
+        return store.presentFailures(in: slot, now: snapshot.now).last
     }
 
     /// Returns why a task has ended or does not run in a few words, or `nil` if Swarm gives no reason.

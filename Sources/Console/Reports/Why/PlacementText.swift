@@ -244,6 +244,17 @@ struct PlacementText {
         let bestName = cluster.nodeName(best.node)
         let bestReason = ranked.reason(for: best, cluster)
         guard let node = report.node else {
+            let recent = cluster.store.service(report.service).map {
+                RecentFailures(of: $0, in: cluster)
+            }
+            if let rejected = recent?.rejection(on: best.node),
+                let error = cluster.briefError(of: rejected)
+            {
+                return text.respond(
+                    "Swarm would choose \(bestName), which could not start the last task: \(error)",
+                    .warn
+                )
+            }
             return text.respond("The task would run on \(bestName): \(bestReason)", .ok)
         }
         guard let own = report.rows.first(where: { $0.node == node }) else {

@@ -36,14 +36,6 @@ extension ServiceDiagnosis {
         if reason?.isProgress == true, update != nil {
             return stallText.map { LocalizedText(named: $0) }
         }
-        // Between two crashes, no task has a reason of its own.
-        if case .restartLoop? = reason,
-            let failed = tasks.last(where: {
-                !$0.status.error.isEmpty && $0.spec == service.taskSpec
-            })
-        {
-            return brief(.taskError(failed.shownError))
-        }
         return reason.map(brief) ?? stallText.map { LocalizedText(named: $0) }
     }
 

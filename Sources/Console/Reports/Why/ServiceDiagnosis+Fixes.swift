@@ -15,6 +15,8 @@ extension ServiceDiagnosis {
         let logs = Fix("find the cause in the logs", .readLogs(service: name))
         switch remedy {
         case .rollBack: return rollback + [Fix("deploy a fixed release")]
+        case .resume where worksAgain:
+            return [Fix("its new tasks run now, so continue it", .rollout(.resume, of: name))]
         case .resume: return [Fix("continue it", .rollout(.resume, of: name))] + rollback
         case .promote:
             return [

@@ -28,7 +28,7 @@ extension ClusterState {
 extension ServiceDiagnosis {
     /// The status as a table row shows it, such as `updating 2/6` or `1 missing`.
     package var status: (word: String, role: StyleRole) {
-        if let finding = operationFinding,
+        if let finding = operationFinding ?? runningOperation,
             finding.severity == .failure || [.ok, .off].contains(role)
         {
             return (finding.rowStatus, finding.severity.role)
@@ -44,6 +44,13 @@ extension ServiceDiagnosis {
     package var operationFinding: Finding? {
         Finding.aboutOperations(on: service, in: store, now: now)
             .first { $0.severity > .note }
+    }
+
+    private var runningOperation: Finding? {
+        guard service.spec.marker?.kind == .volume else { return nil }
+        return Finding.aboutOperations(on: service, in: store, now: now).first {
+            $0.kind == .marker
+        }
     }
 
     package var hasProblem: Bool { health >= .degraded || operationFinding != nil }

@@ -48,7 +48,20 @@ package struct WhyText {
             .map { TaskExitReport(task: $0, cluster: cluster, postMortem: postMortem) }
     }
 
-    package func lines() -> [Line] { status + reach + explanation }
+    package func lines() -> [Line] {
+        let explanation = explanation
+        // The table of nodes is long, and a failed task's own details come before the others.
+        return status + reach
+            + (deceased == nil ? recentFailures + explanation : explanation + recentFailures)
+    }
+
+    private var recentFailures: [Line] {
+        guard let service, question == .next(service.id) || isWaiting else { return [] }
+        var text = Description()
+        RecentFailures(of: service, in: cluster).write(into: &text, withFix: deceased == nil)
+        return text.lines.isEmpty
+            ? [] : text.lines(width: width) + (deceased == nil ? [Line()] : [])
+    }
 
     private var reach: [Line] {
         guard let service, question == .next(service.id), deceased == nil else { return [] }

@@ -39,17 +39,11 @@ package struct CanaryDeployment: Hashable, Codable, Sendable {
         if case .failed(.notRestarted(let task, _)) = diagnosis.verdict { return task }
         let job = diagnosis.service
         let store = diagnosis.store
-        if let runs = diagnosis.runs {
-            let hasFailed = diagnosis.verdict == .failed(.updatePaused) || runs.keepsFailing
-            return hasFailed ? runs.failures.last.map { TaskFailure($0, in: store) } : nil
-        }
-        guard diagnosis.tasks == .jobFailing, (job.spec.task.restart?.maxAttempts ?? 0) == 0 else {
-            return nil
-        }
-        let failed = store.tasks(of: job.id).filter {
-            $0.hasError && $0.jobIteration == job.jobStatus?.iteration
-        }
-        return failed.count < TaskFailure.crashLoop
-            ? nil : failed.last.map { TaskFailure($0, in: store) }
+        let slots = SlotStatus.all(of: job, in: store, now: diagnosis.now)
+        let isPaused = diagnosis.verdict == .failed(.updatePaused)
+        let failed =
+            slots.first(where: \.isCrashLoop)?.failures
+            ?? (isPaused ? diagnosis.runs?.failures : nil)
+        return failed?.last.map { TaskFailure($0, in: store) }
     }
 }

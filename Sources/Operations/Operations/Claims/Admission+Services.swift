@@ -15,17 +15,15 @@ extension Admission {
             spec = spec.withoutMarker
         }
         if requester.operation != .rollout { try checkClaims(on: service, &spec, &decision) }
-        try checkRelease(of: service, spec, &decision)
-        try checkStop(of: service, spec)
+        try judge(WriteEffect(of: service, sending: spec, in: store, now: now), &decision)
         if requester.operation == nil, !requester.isVerbatim, command.spec != nil {
             adjustToUnfinishedUpdate(of: service, &spec, &decision)
         }
         try keepVolumes(of: service, &spec, &decision)
-        try checkJob(service, spec, &decision)
-        if let warning = discardWarning(for: service), stopsTasks(of: service, with: spec) {
-            decision.warn(.data, warning, of: service)
-        }
-        decision.warn(.secondWriter, writersWarning(for: spec, replacing: service), of: service)
+        let effect = WriteEffect(of: service, sending: spec, in: store, now: now)
+        decision.effect = effect
+        decision.keptLogin = effect.reasonToKeepLogin
+        decision.warn(.secondWriter, effect.writersWarning, of: service)
         switch command {
         case .updateService(let id, let version, _) where spec != requested,
             .rollbackService(let id, let version) where spec != requested:
@@ -35,47 +33,27 @@ extension Admission {
         return decision
     }
 
-    /// A user who stops a stack expects it to start again with its data and its working release.
-    private func checkStop(of service: Service, _ spec: ServiceSpec) throws(Refusal) {
-        let label = spec.labels[Service.stoppedLabel]
-        guard label != nil, service.spec.mode.replicas != 0, spec.mode.replicas == 0,
-            label != service.spec.labels[Service.stoppedLabel]
-        else { return }
-        var refusals: [Refusal] = []
-        if let data = discardWarning(for: service) {
-            refusals.append(
-                Refusal(.data, data, service: service.name, remedy: "Nothing was stopped.")
-            )
-        }
-        if UpdatePause.isPaused(service) || service.spec.canary != nil,
-            store.hasOutdatedTasks(service)
-        {
-            refusals.append(
-                Refusal(
-                    .release,
-                    "The update of \(service.name) is unfinished, so a start would give its release to every task.",
+    /// Warns of each hazard of a write or refuses it, depending on who has asked for it.
+    private func judge(_ effect: WriteEffect, _ decision: inout Decision) throws(Refusal) {
+        let service = effect.service
+        for hazard in effect.hazards(with: requester.inventories) {
+            switch hazard.response(to: requester) {
+            case .ignore: break
+            case .warn: decision.warn(hazard.cause, hazard.text, of: service)
+            case .refuse:
+                let refusal = Refusal(
+                    hazard.cause,
+                    hazard.text,
                     service: service.name,
-                    remedy: "Finish the update or roll it back first."
+                    remedy: hazard.remedy
                 )
-            )
+                if let refusal = unlessAccepted(refusal, for: service.name) { throw refusal }
+            }
         }
-        for refusal in refusals {
-            if let refusal = unlessAccepted(refusal, for: service.name) { throw refusal }
-        }
-    }
-
-    private func checkRelease(of service: Service, _ spec: ServiceSpec, _ decision: inout Decision)
-        throws(Refusal)
-    {
-        guard [nil, .deployment].contains(requester.operation),
-            let held = HeldRelease(of: service, changedTo: spec, in: store, now: now)
-        else { return }
-        if let refusal = held.refusal.flatMap({ unlessAccepted($0, for: service.name) }) {
-            throw refusal
-        }
-        decision.warn(.release, held.warning, of: service)
         // A request for one service has its own warning.
-        if requester.operation == .deployment, service.spec.isPausedByOperator {
+        if requester.operation == .deployment, service.spec.isPausedByOperator,
+            effect.spec.isPausedByOperator, !effect.replaced.isEmpty
+        {
             decision.warn(
                 .release,
                 "\(service.name): the update stays paused, but Swarm replaces one more task.",

@@ -28,6 +28,9 @@ struct Admission: Sendable {
         var command: ClusterCommand
         var pin: LocalizedText?
         var warnings: [Risk] = []
+        var effect: WriteEffect?
+        /// Why new registry credentials must not go with the command.
+        var keptLogin: LocalizedText?
 
         mutating func warn(_ cause: Risk.Cause, _ text: LocalizedText?, of service: Service) {
             if let text { warnings.append(Risk(cause, text, service: service.name)) }

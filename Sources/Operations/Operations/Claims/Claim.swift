@@ -191,6 +191,14 @@ extension Claim {
         self = found
     }
 
+    /// Returns the service's update that is in progress, or has ended a moment ago.
+    package static func active(on service: Service, in store: Store, now: Moment) -> Claim? {
+        let claim =
+            Claim(of: service, in: store, now: now)
+            ?? Claim(ofLeftoverOn: service, in: store, now: now)
+        return claim?.state == .active ? claim : nil
+    }
+
     /// The pin or the temporary update config of an update that has ended is only listed, and holds nothing.
     private init?(ofLeftoverOn service: Service, in store: Store, now: Moment) {
         let isPin = service.spec.isPinnedForUpdate

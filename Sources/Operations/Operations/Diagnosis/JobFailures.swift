@@ -11,40 +11,21 @@ package import SwarmStore
 package struct JobFailures {
     /// The last tasks of the slots that stay empty until the job is updated.
     private(set) var failed: [SwarmTask] = []
-    /// Whether tasks keep failing, with no successful completion in between.
+    /// Whether a slot keeps failing.
     private(set) var isFailing = false
     /// The number of desired tasks on nodes that are down.
     ///
     /// Swarm does not replace them (JOB-2).
     private(set) var cutOff = 0
 
-    /// The minimum number of consecutive failures for a job to count as failing.
-    ///
-    /// A single failure may be a coincidence.
-    private static let least = 2
-
     /// Examines the tasks of the job's current run, in O(tasks).
     init(of service: Service, in store: Store) {
-        var last: [TaskSlot: SwarmTask] = [:]
-        var failuresInARow = 0
-        var isAlive = false
-        for task in store.tasks(of: service.id)
-            .filter({ $0.jobIteration == service.jobStatus?.iteration })
-            .sorted(by: { $0.meta.createdAt < $1.meta.createdAt })
-        {
-            last[store.shownSlot(of: task)] = task
-            if task.state == .complete { failuresInARow = 0 }
-            if task.hasError { failuresInARow += 1 }
-            guard task.isLive, task.isDesired else { continue }
-            isAlive = true
-            if Self.isCutOff(task, in: store) { cutOff += 1 }
-        }
-        if isAlive {
-            isFailing = failuresInARow >= Self.least
-            return
-        }
-        failed = last.sorted { $0.key < $1.key }.map(\.value)
-            .filter { $0.hasError && NoRestartReason($0) != nil }
+        let slots = SlotStatus.all(of: service, in: store, now: store.now)
+        let active = slots.filter { $0.current.isLive && $0.current.isDesired }
+        cutOff = active.count { Self.isCutOff($0.current, in: store) }
+        isFailing = active.contains { $0.state == .crashing }
+        guard active.isEmpty else { return }
+        failed = slots.map(\.current).filter { $0.hasError && NoRestartReason($0) != nil }
     }
 
     package static func isCutOff(_ task: SwarmTask, in store: Store) -> Bool {

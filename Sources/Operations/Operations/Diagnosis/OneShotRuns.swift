@@ -11,8 +11,10 @@ package struct OneShotRuns: Sendable {
     package private(set) var hasOutdatedSlots = false
     /// Whether a task is running or about to run.
     package private(set) var isInProgress = false
-    /// The tasks of the current spec that failed.
+    /// The present failures of the current spec.
     private(set) var failures: [SwarmTask] = []
+    /// Whether Swarm restarts a failing task without limit.
+    private(set) var keepsFailing = false
     /// Whether the service may be a server whose remaining tasks a resume would stop.
     private var mayStillServe = false
     private let service: Service
@@ -33,16 +35,11 @@ package struct OneShotRuns: Sendable {
             if dirtiness.isDirty(last, on: last.nodeID.flatMap { store.node($0) }) {
                 hasOutdatedSlots = true
                 if workload.isGuess, last.state == .running { mayStillServe = true }
-            } else {
-                failures += tasks.filter { $0.hasError && $0.spec == last.spec }
+            } else if let status = SlotStatus(slot, of: service, in: store, now: store.now) {
+                failures += status.failures
+                keepsFailing = keepsFailing || status.isCrashLoop
             }
         }
-    }
-
-    /// Whether Swarm restarts a failing task without limit.
-    var keepsFailing: Bool {
-        isInProgress && failures.count >= TaskFailure.crashLoop
-            && service.spec.task.restart?.maxAttempts == 0
     }
 
     /// Whether a paused update has nothing left to do, so that the tasks alone show the result.

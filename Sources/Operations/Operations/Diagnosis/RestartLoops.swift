@@ -2,27 +2,14 @@ package import Basics
 package import SwarmModel
 package import SwarmStore
 
-/// Tracks the slots whose tasks start successfully but repeatedly exit soon afterward.
+/// An index of the slots whose ``SlotStatus`` is restarting, which a frame can afford to read.
 ///
 /// Swarm does not count these exits as update failures if they occur after the monitor period.
 package struct RestartLoops: Sendable {
-    /// The life of a task that exited.
-    private struct Run: Sendable {
-        let created: Moment
-        let ended: Moment
-    }
-
-    /// The longest task lifetime that counts toward a loop.
-    ///
-    /// Exits that are further apart are unrelated, and must not delay a wait for hours.
-    static let longestLifetime = Duration.seconds(300)
-
     /// When each slot stops counting as a restart loop.
-    ///
-    /// A task is considered stable once it has lasted twice as long as the previous task.
     private var slots: [ServiceID: [TaskSlot: Moment]] = [:]
     /// The last two runs of each slot that a ``ShortHistory`` has deleted.
-    private var deleted: [ServiceID: [TaskSlot: [Run]]] = [:]
+    private var deleted: [ServiceID: [TaskSlot: [SlotStatus.Exit]]] = [:]
 
     package init() {}
 
@@ -72,44 +59,26 @@ package struct RestartLoops: Sendable {
             let end = ShortHistory(of: service, in: store)?.exitTime(ofDeleted: task)
         else { return }
         let earlier = deleted[service.id]?[task.slotKey]?.suffix(1) ?? []
-        let run = Run(created: task.meta.createdAt, ended: end)
+        let run = SlotStatus.Exit(created: task.meta.createdAt, ended: end)
         deleted[service.id, default: [:]][task.slotKey] = Array(earlier) + [run]
         look(at: task, in: store)
     }
 
     private mutating func look(at task: SwarmTask, in store: Store) {
-        let delay = task.spec.value.restart?.effectiveDelay ?? .zero
-        guard let (previous, last) = lastExits(inSlotOf: task, in: store),
-            last - previous <= Self.longestLifetime + delay
-        else {
-            slots[task.serviceID]?[task.slotKey] = nil
-            if slots[task.serviceID]?.isEmpty == true { slots[task.serviceID] = nil }
-            return
+        let id = task.serviceID
+        slots[id, default: [:]][task.slotKey] = store.service(id).flatMap { service in
+            guard !service.spec.mode.isJob,
+                let status = SlotStatus(
+                    task.slotKey,
+                    of: service,
+                    deleted: deleted[id]?[task.slotKey] ?? [],
+                    in: store,
+                    now: task.meta.createdAt
+                ),
+                status.current.spec.value.effect(of: service.spec.task) != .replaced
+            else { return nil }
+            return status.restartingUntil
         }
-        let gap = max(.zero, last - previous)
-        slots[task.serviceID, default: [:]][task.slotKey] = last + gap * 2
+        if slots[id]?.isEmpty == true { slots[id] = nil }
     }
-
-    /// Returns the times of a slot's last two exits, because a single exit may be a coincidence.
-    private func lastExits(inSlotOf task: SwarmTask, in store: Store) -> (Moment, Moment)? {
-        guard let service = store.service(task.serviceID), !service.spec.mode.isJob else {
-            return nil
-        }
-        let tasks = store.tasks(of: service.id, in: task.slotKey)
-        // A slot that gets no further task has left the loop.
-        guard tasks.contains(where: \.isDesired) else { return nil }
-        let listed = tasks.filter { $0.endedByItself && RolloutTracker.isClean($0, for: service) }
-            .map { Run(created: $0.meta.createdAt, ended: store.endTime(of: $0)) }
-        let runs = (deleted[service.id]?[task.slotKey] ?? []) + listed
-        guard let last = runs.last else { return nil }
-        if let previous = runs.dropLast().last { return (previous.ended, last.ended) }
-        let history = ShortHistory(of: service, in: store)
-        return history?.isRestart(createdAt: last.created) == true
-            ? (last.created, last.ended) : nil
-    }
-}
-
-extension SwarmTask {
-    /// Whether the task failed or completed and is restarted for that, as opposed to being shut down.
-    var endedByItself: Bool { state == .failed || (state == .complete && hasFailed) }
 }

@@ -123,9 +123,16 @@ extension ServiceDiagnosis {
             .max { $0.meta.createdAt < $1.meta.createdAt }
     }
 
-    /// Whether a full disk, and not the release, has paused an update whose tasks now run.
-    private var wasPausedByFullDisk: Bool {
-        !counts.isMissing && Self.failedTask(ofUpdate: service, in: store)?.hasHitFullDisk == true
+    /// Whether a failure has paused the update, and the tasks of its release have recovered since.
+    package var worksAgain: Bool {
+        guard update == .paused, runs == nil, !counts.isMissing else { return false }
+        if Self.failedTask(ofUpdate: service, in: store)?.hasHitFullDisk == true { return true }
+        let monitor = (service.spec.update ?? .standard).effectiveMonitor
+        let updated = SlotStatus.all(of: service, in: store, now: now).filter {
+            $0.current.isDesired && $0.current.spec.value.effect(of: service.spec.task) != .replaced
+        }
+        return !updated.isEmpty
+            && updated.allSatisfy { $0.hasRecovered && now - $0.current.startTime >= monitor }
     }
 
     /// The remedy for the update, or `nil` if it needs none.
@@ -133,7 +140,7 @@ extension ServiceDiagnosis {
         switch update {
         case .pausedByOperator: .resume
         case .canary: .promote
-        case .paused where runs?.needsResume == true || wasPausedByFullDisk: .resume
+        case .paused where runs?.needsResume == true || worksAgain: .resume
         case .paused: service.updateStatus?.state == .paused ? .rollBack : failedUpdateRemedy
         case .stalled(.blocked): rollout?.stranded.isEmpty == false ? .forceUpdate : .checkPlacement
         case .stalled: .forceUpdate
@@ -160,7 +167,11 @@ extension ServiceDiagnosis {
         {
             return .lostWithNode(node.displayName)
         }
-        guard task.state != .running else { return nil }
+        let slot = SlotStatus(store.shownSlot(of: task), of: service, in: store, now: now)
+        // Between two crashes, the slot's last failure is the reason.
+        guard task.state != .running else {
+            return slot?.state == .crashing ? slot?.failures.last.map(Reason.init(failure:)) : nil
+        }
         let isNew = now - task.status.timestamp <= Self.normalDelay
         if let reason = Reason(waiting: task, in: store) {
             if case .noAddress = reason, isNew { return .inProgress(task.state) }
@@ -172,13 +183,7 @@ extension ServiceDiagnosis {
         guard task.isLive, task.isDesired else { return nil }
         if let stuck = StuckTask(task, in: store, now: now) { return .stuck(stuck) }
         let check = task.spec.value.container.healthCheck
-        let previous = store.tasks(of: service.id, shownIn: store.shownSlot(of: task))
-            .last { $0.isDead && $0.spec == task.spec }
-        if let previous, previous.hasFailed {
-            return previous.status.error.isEmpty
-                ? .exited(hasHealthCheck: task.spec.value.container.hasHealthCheck)
-                : .taskError(previous.shownError)
-        }
+        if let previous = slot?.failures.last { return Reason(failure: previous) }
         // The image can have a health check that the spec does not show.
         guard task.state == .starting, check.map({ !$0.isDisabled }) ?? !isNew else {
             return .inProgress(task.state)
@@ -188,6 +193,13 @@ extension ServiceDiagnosis {
 }
 
 extension ServiceDiagnosis.Reason {
+    fileprivate init(failure task: SwarmTask) {
+        self =
+            task.status.error.isEmpty
+            ? .exited(hasHealthCheck: task.spec.value.container.hasHealthCheck)
+            : .taskError(task.shownError)
+    }
+
     /// Explains why a task is waiting when Swarm reports no reason.
     package init?(waiting task: SwarmTask, in store: Store) {
         guard task.desiredState <= .complete, let service = store.service(task.serviceID) else {

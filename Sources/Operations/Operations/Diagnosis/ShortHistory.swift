@@ -33,7 +33,7 @@ package struct ShortHistory {
             return false
         }
         return store.tasks(of: service.id).contains { task in
-            task.isDesired && now - task.meta.createdAt < RestartLoops.longestLifetime
+            task.isDesired && now - task.meta.createdAt < Store.recoveryTime
                 && isRestart(createdAt: task.meta.createdAt)
         }
     }

@@ -63,7 +63,8 @@ package enum PinnedService {
             kind,
             node: node,
             constraints: constraints(
-                allowing: replicas.count > 1 ? Set(replicas.keys) : [node],
+                keeping: spec,
+                on: replicas.count > 1 ? Set(replicas.keys) : [node],
                 in: store
             )
         )
@@ -73,6 +74,14 @@ package enum PinnedService {
             $0.order = .stopFirst
             $0.parallelism = 1
         }
+    }
+
+    /// Returns no constraints if a task cannot start elsewhere anyway, because it would keep them.
+    static func constraints(keeping spec: ServiceSpec, on nodes: Set<NodeID>, in store: Store)
+        -> [String]
+    {
+        let canLeave = store.nodes.contains { !nodes.contains($0.id) && spec.allows($0) }
+        return canLeave ? constraints(allowing: nodes, in: store) : []
     }
 
     /// Constraints cannot express "or", so several nodes are selected by excluding the others.

@@ -39,6 +39,10 @@ package struct DataUse: Hashable, Sendable {
         return spec.dataMounts().protected.filter(\.isWritable).names(of: .named)
     }
 
+    package static func sharingWarning(for spec: ServiceSpec) -> LocalizedText {
+        "\(spec.name): several tasks on one node will write to volume \(Amount.list(exclusiveVolumes(of: spec)))"
+    }
+
     /// The warning for a start-first update that runs two tasks on one volume, if the spec has one.
     package static func overlapWarning(for spec: ServiceSpec) -> LocalizedText? {
         let volumes = exclusiveVolumes(of: spec)

@@ -263,22 +263,3 @@ package struct TaskMove: Sendable {
         return service.updating(to: spec)
     }
 }
-
-extension Store {
-    /// Whether an update to the spec would make Swarm replace tasks.
-    func replacesTasks(of service: Service, with spec: ServiceSpec) -> Bool {
-        if service.userSpec.effect(of: spec) == .replaced { return true }
-        var updated = Service(id: service.id, spec: spec)
-        updated.specVersion = nil
-        return hasOutdatedTasks(updated)
-    }
-
-    /// Whether any update of the service would make Swarm replace tasks.
-    func hasOutdatedTasks(_ service: Service) -> Bool {
-        var dirtiness = TaskDirtiness(service: service, rules: rules)
-        return tasks(of: service.id).contains { task in
-            task.isLive && task.isDesired && task.nodeID != nil
-                && dirtiness.isDirty(task, on: task.nodeID.flatMap { node($0) })
-        }
-    }
-}

@@ -83,12 +83,15 @@ package struct Release: HistoryEntry, Hashable, Codable, Sendable {
     var followsGap: Bool?
     /// Set if the release began before ``startedAt``, because Swarm has removed its first tasks.
     var isStartLost: Bool?
+
+    /// Whether skep saw the release begin without replicas, and it still had none at its end.
+    var wasAlwaysStopped: Bool { initialSettings?.replicas == 0 && spec.mode.replicas == 0 }
 }
 
 /// The parts of a spec that can change without a new release.
 struct ServiceSettings: Hashable, Codable, Sendable {
     private let labels: [String: String]
-    private let replicas: UInt64?
+    let replicas: UInt64?
     private let update: UpdateConfig?
     private let rollback: UpdateConfig?
 

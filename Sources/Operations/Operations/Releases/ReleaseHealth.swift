@@ -68,7 +68,11 @@ struct ReleaseHealth {
                     tasks.append(task)
                 }
             }
-            if !tasks.isEmpty { count(tasks, monitor: monitor, now: now) }
+            if !tasks.isEmpty {
+                let status = SlotStatus(slot, of: service, in: store, now: now)
+                let isCurrent = status.map { $0.current.isDesired && belongs($0.current) } == true
+                count(tasks, isCurrent ? status : nil, monitor: monitor, now: now)
+            }
             guard let end,
                 let last = task(at: end, among: store.tasks(of: service.id, shownIn: slot))
             else { continue }
@@ -90,8 +94,14 @@ struct ReleaseHealth {
         return hadEnded ? nil : task
     }
 
-    private mutating func count(_ tasks: [SwarmTask], monitor: Duration, now: Moment) {
-        let failures = tasks.count(where: isFailure)
+    /// `status` is given if the slot still has the release, whose old failures then do not count.
+    private mutating func count(
+        _ tasks: [SwarmTask],
+        _ status: SlotStatus?,
+        monitor: Duration,
+        now: Moment
+    ) {
+        let failures = (status?.failures ?? tasks).count(where: isFailure)
         // A rejected task has never started, so it does not count as a crash.
         let crashes = tasks.count { isFailure($0) && $0.state != .rejected }
         slots += 1
@@ -100,13 +110,14 @@ struct ReleaseHealth {
             stableSlots += 1
         } else if failures > 0 {
             failingSlots += 1
-            if failures >= TaskFailure.crashLoop { hasCrashLoop = true }
+            if failures >= SlotStatus.crashLoop { hasCrashLoop = true }
         }
     }
 
     private func isFailure(_ task: SwarmTask) -> Bool {
         // These show nothing about the release.
         if task.isEvicted || task.hasHitFullDisk { return false }
+        if task.status.container?.exitCode == 255, store.wasInterrupted(task) { return false }
         return task.hasFailed || (task.state == .complete && !workload.exits)
     }
 
@@ -128,17 +139,6 @@ struct ReleaseHealth {
         if task.state == .shutdown, crashes == 0, end - start >= .seconds(1) { return true }
         let isSuspect = isFailure(task) || crashes > 1
         return end - start >= (isSuspect ? max(monitor, Self.stableUptime) : monitor)
-    }
-}
-
-extension SwarmTask {
-    /// Whether the task failed.
-    ///
-    /// A complete task can count as failed, because an unhealthy container may exit with 0 when it
-    /// is stopped.
-    package var hasFailed: Bool {
-        guard state == .complete else { return state == .failed || state == .rejected }
-        return jobIteration == nil && (spec.value.restart?.condition ?? .any) == .any
     }
 }
 

@@ -45,7 +45,8 @@ package struct ReleaseHistory: Sendable {
                     in: store,
                     now: now
                 )
-                earlier[index].outcome = Self.outcome(of: release, health)
+                let neverRan = release.wasAlwaysStopped && health.slots == 0 && !workload.exits
+                earlier[index].outcome = neverRan ? .incomplete : Self.outcome(of: release, health)
             }
             earlier[index].spec = release.spec.adapted(to: service, networks: networks, in: store)
         }

@@ -10,7 +10,11 @@ package struct AdmittedCommand: Hashable, Sendable {
     /// Whether a rollback in this command is skep's own response to a failure.
     package let isAutomatic: Bool
 
-    fileprivate init(_ command: ClusterCommand, isAutomatic: Bool) {
+    /// Why new registry credentials must not go with the command.
+    package let keptLogin: LocalizedText?
+
+    fileprivate init(_ command: ClusterCommand, isAutomatic: Bool, keptLogin: LocalizedText?) {
+        self.keptLogin = keptLogin
         self.command = command
         self.isAutomatic = isAutomatic
     }
@@ -55,6 +59,10 @@ package struct ChangePlan: Sendable {
     package private(set) var warnings: [Risk]
     /// One sentence for each service that the commands keep with its data.
     package private(set) var pins: [LocalizedText] = []
+    /// What the commands do to the tasks of each service that they update.
+    package private(set) var effects: [WriteEffect] = []
+    /// Why a service keeps its registry credentials, even if the request has new ones.
+    package private(set) var keptLogins: [ServiceID: LocalizedText] = [:]
 
     package init(
         _ commands: [ClusterCommand] = [],
@@ -92,6 +100,16 @@ package struct ChangePlan: Sendable {
         do {
             let decision = try admission.decide(command)
             commands.append(decision.command)
+            if let effect = decision.effect {
+                effects.append(effect)
+                keptLogins[effect.service.id] = decision.keptLogin
+            }
+            // A warning about the release says more than one about the update that it interrupts.
+            if decision.warnings.contains(where: { $0.cause == .release }) {
+                warnings.removeAll {
+                    $0.cause == .update && $0.subject == decision.effect?.service.name
+                }
+            }
             warnings += decision.warnings
             pins += [decision.pin].compactMap(\.self)
         } catch {
@@ -114,6 +132,12 @@ package struct ChangePlan: Sendable {
     /// Returns the commands for a dialog in which the user has accepted the ``refusals``.
     package func acceptingRefusals() -> [AdmittedCommand] {
         guard draft.rejection == nil else { return [] }
-        return commands.map { AdmittedCommand($0, isAutomatic: draft.isAutomatic) }
+        return commands.map { command in
+            AdmittedCommand(
+                command,
+                isAutomatic: draft.isAutomatic,
+                keptLogin: command.service.flatMap { keptLogins[$0] }
+            )
+        }
     }
 }

@@ -54,7 +54,7 @@ package struct ServiceRequest: ChangeRequest {
         switch kind {
         case .scale(let replicas): draft.scale(service, to: replicas)
         case .stop: draft.stop(service)
-        case .start: draft.start(service)
+        case .start: draft.start(service, in: snapshot)
         case .pause: draft.pause(service, by: owner, in: snapshot.store)
         case .resume: draft.resume(service, in: snapshot)
         case .rollback(let number, let allAtOnce):
@@ -185,7 +185,8 @@ extension ChangeDraft {
 
     fileprivate mutating func stop(_ service: Service) {
         resources = [.service(service.id)] + (service.stack.map { [.stack($0)] } ?? [])
-        guard let count = service.spec.mode.replicas, count > 0 else { return }
+        guard let replicas = service.spec.mode.replicas, replicas > 0 else { return }
+        let count = service.stoppedCount ?? replicas
         var spec = service.spec
         spec.mode = .replicated(replicas: 0)
         spec.labels[Service.stoppedLabel] = "\(count)@\(service.meta.version)"
@@ -193,8 +194,17 @@ extension ChangeDraft {
         result = "\(service.name) scaled from \(count) to 0"
     }
 
-    fileprivate mutating func start(_ service: Service) {
+    fileprivate mutating func start(_ service: Service, in snapshot: ClusterSnapshot) {
         guard let count = service.stoppedCount else { return }
+        if let slots = SlotStart(
+            of: DataLocation(of: service, in: snapshot.store, now: snapshot.now)
+        ) {
+            // The wait adds the other slots.
+            commands = slots.nextSpec.map { [service.updating(to: $0)] } ?? []
+            result =
+                "\(service.name) starts \(count) slots one at a time, each on the node with its volume"
+            return
+        }
         scale(service, to: count)
         // No docker command promises this, so an unknown location of the data is a refusal.
         followsDocker = false

@@ -51,6 +51,12 @@ package struct StackLog: Sendable {
         }
     }
 
+    /// The services of the latest deployment, if another client has made it, as an undo sees them.
+    package var unrecordedServices: [String]? {
+        UnrecordedDeployment(in: StackState(of: services), after: inEffect.last, of: self)?.changes
+            .map(\.name)
+    }
+
     var lastNumber: Int { entries.last?.number ?? 0 }
 
     /// The commands that store the outcomes, before Swarm forgets the tasks that they follow from.

@@ -5,49 +5,77 @@ import Scheduling
 package import SwarmModel
 package import SwarmStore
 
-/// An unfinished release that a change of other settings would give to a working task.
+/// An unfinished release that a write gives to more tasks as a side effect.
 ///
 /// Any update of a service restarts Swarm's updater, which replaces a batch of old tasks at once.
 ///
 /// - Source: swarmkit `manager/controlapi/service.go`, `UpdateService`, which clears the update
 ///   status, and `manager/orchestrator/update/updater.go`, `Run`.
 struct HeldRelease {
-    private let service: Service
-    private let spec: ServiceSpec
-    private let verdict: ReleaseVerdict
-    private let oldTasks: Int
-    private let store: Store
-    private let now: Moment
+    private let effect: WriteEffect
+    /// The working tasks that do not have the release yet.
+    private let old: [SwarmTask]
 
-    /// Returns `nil` if the spec replaces no working task as a side effect.
-    init?(of service: Service, changedTo spec: ServiceSpec, in store: Store, now: Moment) {
-        guard let state = service.updateStatus?.state, state.isActive || state.isPaused,
-            Self.isSpread(by: spec, replacing: service)
-        else { return nil }
-        oldTasks = store.workingOutdatedTasks(of: service)
-        guard oldTasks > 0 else { return nil }
-        self.service = service
-        self.spec = spec
-        self.store = store
-        self.now = now
-        verdict = ReleaseVerdict(of: service, in: store, now: now)
+    private var service: Service { effect.service }
+    private var spec: ServiceSpec { effect.spec }
+    private var store: Store { effect.store }
+    private var isHeld: Bool { UpdatePause.isPaused(service) || service.spec.canary != nil }
+    private var verdict: ReleaseVerdict { ReleaseVerdict(of: service, in: store, now: effect.now) }
+
+    /// Returns `nil` if the service has no unfinished release.
+    init?(_ effect: WriteEffect) {
+        let state = effect.service.updateStatus?.state
+        let isUnfinished = state?.isActive == true || state?.isPaused == true
+        self.effect = effect
+        old = isUnfinished ? effect.store.workingOutdatedTasks(of: effect.service) : []
+        guard !old.isEmpty || effect.startsService else { return nil }
     }
 
-    /// Whether a spec changes other settings, and would spread the release as a side effect.
+    var hazards: [Hazard] {
+        let name = service.name
+        if effect.startsService {
+            let history = ReleaseHistory(of: service, in: store, now: effect.now)
+            guard isHeld || history.current.outcome == .failed, history.previousGood != nil,
+                spec.withoutMarker.isSameRelease(as: service.userSpec)
+            else { return [] }
+            return [
+                Hazard(
+                    .notable,
+                    .release,
+                    "\(name): every task gets release \(history.current.number), whose update has not finished."
+                )
+            ]
+        }
+        if effect.stopsService {
+            let text: LocalizedText =
+                "The update of \(name) is unfinished, so a start would give its release to every task."
+            return isHeld
+                ? [
+                    Hazard(
+                        effect.stopLevel,
+                        .release,
+                        text,
+                        remedy: "Finish the update or roll it back first."
+                    )
+                ] : []
+        }
+        return [isSpread ? spread : carried].compactMap(\.self)
+    }
+
+    /// Whether the write changes other settings, and keeps the release.
     ///
     /// A resume, a pause and a promotion change none of the user's settings.
-    private static func isSpread(by spec: ServiceSpec, replacing service: Service) -> Bool {
+    private var isSpread: Bool {
         let current = service.spec.withoutMarker
         var desired = spec.withoutMarker
         // The same tag without its digest most likely resolves to the same image.
         if current.task.container.image.hasPrefix(desired.task.container.image + "@") {
             desired.task.container.image = current.task.container.image
         }
-        // These are all deliberate responses to the release.
-        let stopsService = desired.mode.replicas == 0
+        // These are deliberate responses to the release.
         let undoesRestart = desired.task.forceUpdate < current.task.forceUpdate
         let endsPause = service.spec.isPausedByOperator && !spec.isPausedByOperator
-        if stopsService || undoesRestart || endsPause { return false }
+        if undoesRestart || endsPause { return false }
         var retried = current
         retried.update = desired.update
         guard retried.isSameSpec(as: current), desired.isSameRelease(as: current) else {
@@ -56,33 +84,63 @@ struct HeldRelease {
         return !spec.withoutMarker.isSameSpec(as: current)
     }
 
-    var refusal: Refusal? {
-        let name = service.name
+    private var spread: Hazard? {
+        let (name, verdict) = (service.name, verdict)
         if verdict == .failing {
-            return Refusal(
+            return Hazard(
+                .unacceptable,
                 .release,
                 "The update of \(name) is failing, and this change would replace another working task with the failing release.",
-                service: name,
-                remedy: service.remedyForFailure(in: store, now: now)
+                remedy: remedy
             )
         }
-        return canaryRisk.map {
-            Refusal(
-                .release,
-                $0,
-                service: name,
-                remedy:
-                    "First run skep rollout promote \(name) --full, or skep rollout abort \(name)."
-            )
-        }
+        if let canaryRisk { return Hazard(.unacceptable, .release, canaryRisk, remedy: remedy) }
+        // A scale-down can make the room that the release waits for, so it needs no warning.
+        guard verdict == .waiting, effect.addedSlots >= 0 else { return nil }
+        return Hazard(
+            .notable,
+            .release,
+            "\(name): a new task is waiting for a node, and this change can stop another working task for one that must wait too."
+        )
     }
 
-    /// A scale-down can make the room that the release waits for, so it needs no warning.
-    var warning: LocalizedText? {
-        let isScaledDown = (spec.mode.replicas ?? 0) < (service.spec.mode.replicas ?? 0)
-        guard verdict == .waiting, !isScaledDown else { return nil }
-        return
-            "\(service.name): a new task is waiting for a node, and this change can stop another working task for one that must wait too."
+    /// A new release that keeps what the unfinished one has changed may be its fix, unless it only
+    /// replaces secrets or configs.
+    private var carried: Hazard? {
+        let current = service.userSpec
+        var before = current
+        before.task = old[0].spec.value
+        before.task.placement = current.task.placement
+        before.task.forceUpdate = current.task.forceUpdate
+        func fields(_ old: ServiceSpec, _ new: ServiceSpec) -> [String] {
+            SpecDifference.between(old, new) { $0.description }.filter { $0.effect != .none }.map(
+                \.field
+            )
+        }
+        let changed = fields(current, spec.withoutMarker)
+        let kept = fields(before, current).filter { !changed.contains($0) }
+        var rotated = current
+        rotated.task.container.secrets = spec.task.container.secrets
+        rotated.task.container.configs = spec.task.container.configs
+        let isRotation = rotated.isSameRelease(as: spec.withoutMarker)
+        guard !kept.isEmpty, !spec.withoutMarker.isSameRelease(as: current),
+            isRotation || !changed.contains("image"),
+            isHeld || verdict == .failing
+        else { return nil }
+        return Hazard(
+            isRotation ? .harmful : .notable,
+            .release,
+            "The update of \(service.name) is unfinished, and this change gives its new \(Amount.list(kept, limit: 3)) to \(Amount.count(old.count, "working task")).",
+            remedy: remedy
+        )
+    }
+
+    private var remedy: LocalizedText {
+        let name = service.name
+        if verdict == .failing { return service.remedyForFailure(in: store, now: effect.now) }
+        return service.spec.canary == nil
+            ? "Finish the update or roll it back first."
+            : "First run skep rollout promote \(name) --full, or skep rollout abort \(name)."
     }
 
     private var canaryRisk: LocalizedText? {
@@ -96,7 +154,7 @@ struct HeldRelease {
                 "\(service.name) is in a canary release, and this change would give that release to more tasks."
         }
         // Swarm chooses the tasks to remove by their nodes, so it may remove only old ones.
-        let kept = min(oldTasks, Int(clamping: replicas) - canary.updated)
+        let kept = min(old.count, Int(clamping: replicas) - canary.updated)
         guard kept <= (spec.update ?? .standard).parallelism else { return nil }
         return
             "\(service.name) is in a canary release, and this change can leave no task of the old release."
@@ -108,7 +166,8 @@ extension Service {
     package func refusalOfRetry(in store: Store, now: Moment) -> Refusal? {
         guard ReleaseVerdict(of: self, in: store, now: now) == .failing else { return nil }
         // The other slots of a migration still have to run.
-        if Workload(of: self, in: store, now: now).exits, store.workingOutdatedTasks(of: self) == 0
+        if Workload(of: self, in: store, now: now).exits,
+            store.workingOutdatedTasks(of: self).isEmpty
         {
             return nil
         }
@@ -131,9 +190,9 @@ extension Service {
 }
 
 extension Store {
-    fileprivate func workingOutdatedTasks(of service: Service) -> Int {
+    fileprivate func workingOutdatedTasks(of service: Service) -> [SwarmTask] {
         var dirtiness = TaskDirtiness(service: service, rules: rules)
-        return tasks(of: service.id).count { task in
+        return tasks(of: service.id).filter { task in
             task.isServing && dirtiness.isDirty(task, on: task.nodeID.flatMap { node($0) })
         }
     }

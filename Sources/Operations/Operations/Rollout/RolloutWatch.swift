@@ -74,13 +74,20 @@ package struct RolloutWatch: Sendable {
             }
     }
 
-    /// Continues the updates that a successful exit has paused, which reruns no completed slot.
+    /// Continues the starts that add one slot at a time, and the updates that a successful exit has
+    /// paused, which reruns no completed slot.
     private func resumptions(in snapshot: ClusterSnapshot) -> [ClusterCommand] {
-        services.filter { !$0.state.isOver }.compactMap { snapshot.store.service($0.id) }
-            .filter {
-                OneShotRuns(of: $0, in: snapshot.store, now: snapshot.now)?.needsResume == true
+        let (store, now) = (snapshot.store, snapshot.now)
+        return services.filter { !$0.state.isOver }.compactMap { store.service($0.id) }.compactMap {
+            service in
+            if service.isPartlyStarted {
+                return SlotStart(of: DataLocation(of: service, in: store, now: now))?.nextSpec.map(
+                    service.updating
+                )
             }
-            .map { $0.updating(to: $0.spec) }
+            let needsResume = OneShotRuns(of: service, in: store, now: now)?.needsResume == true
+            return needsResume ? service.updating(to: service.spec) : nil
+        }
     }
 
     /// Records that the caller has rolled back a failed update.
@@ -181,10 +188,23 @@ package struct RolloutWatch: Sendable {
 extension ServiceWatch {
     /// Describes a slot that keeps failing, and that Swarm would restart forever.
     fileprivate func crashLoop(in store: Store) -> String? {
-        let limit = store.service(id)?.spec.task.restart?.maxAttempts ?? 0
-        guard !state.isOver, !isRollingBack, limit == 0, let last = failures.last,
-            failures.count(where: { $0.location == last.location }) >= TaskFailure.crashLoop
+        guard !state.isOver, !isRollingBack, let last = failures.last,
+            let service = store.service(id),
+            (service.spec.task.restart?.maxAttempts ?? 0) == 0
         else { return nil }
+        let seen = failures.filter { $0.location == last.location }.map(\.task)
+        guard seen.count >= SlotStatus.crashLoop,
+            let slot = SlotStatus.all(of: service, in: store, now: store.now).first(where: {
+                $0.failures.contains { $0.id == last.task }
+            })
+        else { return nil }
+        // A short task history has deleted some of the failures that the watch has seen.
+        let present = seen.count { id in
+            store.task(id) == nil || slot.failures.contains { $0.id == id }
+        }
+        guard present >= SlotStatus.crashLoop, slot.state != .steady, slot.state != .finished else {
+            return nil
+        }
         return "a task keeps failing: \(last.message)"
     }
 

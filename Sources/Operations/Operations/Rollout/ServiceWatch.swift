@@ -314,7 +314,7 @@ extension ServiceWatch {
             (!isCanary && service.taskSpec == revision) || service.userSpec.task.equals(userTask)
         guard isSameTask, !isReplaced,
             (isCanary ? service.userSpec : service.spec).endpoint == endpoint,
-            replicas == nil || replicas == service.spec.mode.replicas
+            replicas == nil || replicas == service.spec.mode.replicas || service.isPartlyStarted
         else { return end(.superseded(Self.replacement(service, in: snapshot))) }
         switch diagnosis.verdict {
         case .failed(.noEligibleNode) where allowsNoEligibleNode: return .done
@@ -326,6 +326,14 @@ extension ServiceWatch {
             onlyWaitsForCanary = step != nil
             return .turning(up: up, desired: desired, obstacle: obstacle ?? step)
         case .converged: break
+        }
+        if service.isPartlyStarted { return .turning(up: up, desired: desired, obstacle: nil) }
+        let hasEnding = !snapshot.store.endingTasks(of: service).isEmpty
+        if isScale
+            ? hasEnding || snapshot.store.isStopping(service, now: snapshot.observed)
+            : hasEnding && desired == 0
+        {
+            return .turning(up: up, desired: desired, obstacle: "waiting for a container to exit")
         }
         // The diagnosis cannot know about an update that Swarm has not started yet.
         guard slots.areFilled || diagnosis.workload.kind == .scheduled else {

@@ -4,10 +4,6 @@ import SwarmStore
 
 /// A task that ended unexpectedly or never started.
 package struct TaskFailure: Hashable, Sendable {
-    /// The number of failed tasks in one slot that count as a crash loop, if Swarm would restart
-    /// the task forever.
-    static let crashLoop = 3
-
     package let task: TaskID
     package let service: ServiceID
     /// The slot name, such as `web.3`, or the service name if the task has no slot number.

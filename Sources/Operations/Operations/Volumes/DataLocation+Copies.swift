@@ -30,7 +30,10 @@ extension DataLocation {
     package static func nodes(of volume: String, inventories: NodeInventories, in store: Store)
         -> [Node]
     {
-        var ids = all(of: volume, inventories: inventories, in: store, now: store.now).flatMap {
+        let users = all(of: volume, inventories: inventories, in: store, now: store.now)
+        // Each node of a service that only reads the volume has a copy, which is empty without a writer.
+        let writers = users.filter { !$0.service.spec.onlyReadsVolumes }
+        var ids = (writers.isEmpty ? users : writers).flatMap {
             location in
             let used = location.nodes(of: volume)
             return (used.isEmpty ? location.allowedNodes ?? [] : used)

@@ -133,14 +133,11 @@ extension DataLocation {
 
     /// A task that crashes at its start leaves only an empty volume behind.
     private func writtenNodes(of slot: [SwarmTask], _ volumes: [String]) -> [NodeID] {
-        let isOnlyFailure = slot.count(where: \.hasFailed) == 1
         let writers = slot.filter { task in
             guard task.wasStarted, task.status.container != nil,
                 task.spec.value.container.mounts.contains(where: { volumes.contains($0.source) })
             else { return false }
-            // An engine reports 255 for a container that its node's restart ended, and 137 after a kill.
-            if isOnlyFailure, [137, 255].contains(task.status.container?.exitCode) { return true }
-            return !task.hasFailed
+            return !task.hasFailed || store.wasInterrupted(task)
                 || store.endTime(of: task) - task.meta.createdAt >= ReleaseHealth.stableUptime
         }
         return writers.sorted { $0.meta.createdAt < $1.meta.createdAt }.compactMap(\.nodeID)

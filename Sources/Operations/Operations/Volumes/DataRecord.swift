@@ -74,6 +74,7 @@ package struct DataRecord: Sendable {
         var id = command.service
         if case .removeService(let removed) = command { id = removed }
         guard let service = id.flatMap({ store.service($0) }), service.isReplicated,
+            !service.isPartlyStarted,
             !service.spec.task.container.mounts.isEmpty, !service.spec.hasDisposableData
         else { return nil }
         let spec = command.resultingSpec(in: store)?.withoutMarker

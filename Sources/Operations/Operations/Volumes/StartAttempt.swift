@@ -1,3 +1,4 @@
+import Basics
 import SwarmModel
 import SwarmStore
 
@@ -16,7 +17,13 @@ struct StartAttempt {
         let tasks = store.tasks(of: service.id).filter {
             $0.meta.version > version && $0.desiredState != .remove
         }
-        let failures = tasks.filter { $0.hasError || $0.state == .complete }
+        // A backup starts a service again that may have failed long before.
+        let present = SlotStatus.all(of: service, in: store, now: store.now).flatMap(\.failures)
+        let failures = tasks.filter { task in
+            guard task.hasError || task.state == .complete else { return false }
+            return version > 0 || task.meta.createdAt >= service.meta.updatedAt
+                || present.contains { $0.id == task.id } && tasks.contains(where: \.isDesired)
+        }
         let lastFailure = failures.max { $0.status.timestamp < $1.status.timestamp }
         let isRetrying = tasks.contains { $0.isLive && $0.isDesired && $0.state > .assigned }
         if !node.acceptsNewTasks {

@@ -106,9 +106,13 @@ package struct VolumeMove: ClusterOperation {
     var isOverwriting: Bool { marked?.marker?.transfer?.stage == .overwriting }
 
     func hasStopped(in store: Store) -> Bool {
+        guard let spec = store.service(service)?.spec else { return false }
         let hosts = store.tasks(of: service).filter(\.isLive).compactMap(\.nodeID)
-        return store.service(service)?.spec.mode.replicas == 0
-            && hosts.allSatisfy { store.node($0)?.status.state == .down }
+        guard spec.mode == .global else {
+            return spec.mode.replicas == 0
+                && hosts.allSatisfy { store.node($0)?.status.state == .down }
+        }
+        return spec.marker?.stoppedReplicas != nil && !hosts.contains { $0 == spec.marker?.node }
     }
 
     package var status: String {
@@ -258,7 +262,11 @@ package struct VolumeMove: ClusterOperation {
                 end("\(name) has left \(plan.source.displayName) for \(other.displayName)")
                 return nil
             }
-            var marker = ServiceMarker(.volume, node: plan.source.id)
+            var marker = ServiceMarker(
+                .volume,
+                node: plan.source.id,
+                constraints: plan.pin(in: snapshot.store)
+            )
             marker.destination = plan.isInPlace ? nil : plan.target.id
             marker.transfer = plan.transfer
             wasIncomplete =
@@ -290,7 +298,7 @@ package struct VolumeMove: ClusterOperation {
         let isSourceDown = store.node(plan.source.id)?.status.state == .down
         // A restore on another node replaces a source that may be lost.
         let needsSource = !isRestore || plan.isInPlace
-        if service.spec.mode.replicas != 0 || isChanged {
+        if (service.spec.mode.replicas ?? 0) != 0 || isChanged {
             abort(because: "another client changed the service")
         } else if !plan.isInPlace, store.node(plan.target.id)?.acceptsNewTasks != true {
             abort(because: "\(plan.target.displayName) no longer accepts tasks")
@@ -328,13 +336,12 @@ package struct VolumeMove: ClusterOperation {
     private func pinned(_ spec: ServiceSpec, by old: ServiceMarker, isStopped: Bool) -> ServiceSpec
     {
         var marker = ServiceMarker(.volume, node: old.node)
-        // After the switch, the service's own constraint selects the target.
-        if old.sourceConstraints == nil, let node = old.node {
-            marker.constraints = ["node.id == \(node)"]
-            // Even `docker service scale` must not start the service on a partial restore.
-            if old.transfer?.stage == .overwriting {
-                marker.constraints.append(ServiceMarker.constraint(avoiding: node))
-            }
+        let avoidance = old.node.map(ServiceMarker.constraint(avoiding:))
+        marker.constraints = old.constraints.filter { $0 != avoidance }
+        // Even `docker service scale` must not start the service on a partial restore. A global
+        // service stops only on this node.
+        if let avoidance, old.transfer?.stage == .overwriting || isStopped && spec.mode == .global {
+            marker.constraints.append(avoidance)
         }
         marker.sourceConstraints = old.sourceConstraints
         marker.switchedAfter = old.switchedAfter
@@ -343,9 +350,9 @@ package struct VolumeMove: ClusterOperation {
         marker.startedBy = owner
         marker.source = old.source
         marker.destination = old.destination
-        marker.stoppedReplicas = isStopped ? spec.mode.replicas : nil
+        marker.stoppedReplicas = isStopped ? spec.mode.replicas ?? 0 : nil
         var spec = marker.applied(to: spec) { _ in }
-        if isStopped { spec.mode = .replicated(replicas: 0) }
+        if isStopped, spec.mode != .global { spec.mode = .replicated(replicas: 0) }
         return spec
     }
 }
@@ -376,10 +383,7 @@ extension VolumeMove {
         }
         if marker.stoppedReplicas != nil {
             // A new task would share the volume with one that is still shutting down.
-            let isStopping = store.tasks(of: service.id).contains { task in
-                task.isLive && !task.isDesired
-                    && task.nodeID.flatMap { store.node($0) }?.status.state == .ready
-            }
+            let isStopping = !store.endingTasks(of: service).isEmpty
             // Once the service runs, only the records keep a deployment from taking it back.
             if marker.source != nil || marker.transfer != nil, !recordUpdates(snapshot).isEmpty {
                 return nil
@@ -442,7 +446,9 @@ extension VolumeMove {
             failure = failure ?? reason
             let spec = service.userSpec
             let store = snapshot.store
-            guard !spec.hasDisposableData, store.nodes.count(where: spec.allows) > 1 else {
+            guard !spec.hasDisposableData, !spec.onlyReadsVolumes,
+                store.nodes.count(where: spec.allows) > 1
+            else {
                 return spec
             }
             return PinnedService.pinned(spec, by: .restore, for: node.id, replicas: [:], in: store)
@@ -465,7 +471,12 @@ extension VolumeMove {
         self.problemSince = nil
         var spec = service.userSpec
         spec.task.placement.constraints = constraints
-        var back = ServiceMarker(.volume, node: marker.source)
+        let pin = PinnedService.constraints(
+            keeping: spec,
+            on: Set([marker.source].compactMap(\.self)),
+            in: snapshot.store
+        )
+        var back = ServiceMarker(.volume, node: marker.source, constraints: pin)
         back.source = node.id
         return pinned(spec, by: back, isStopped: true)
     }

@@ -20,13 +20,28 @@ extension VolumeMovePlan {
                 plans.append(plan)
             }
         }
-        let sources = plans.map(\.source.id).uniqued()
+        // A service that only reads the volume stays where it is.
+        let writers = plans.filter { !$0.service.spec.onlyReadsVolumes }
+        let sources = (writers.isEmpty ? plans : writers).map(\.source.id).uniqued()
         guard sources.count <= 1 else {
             throw Rejection(
                 "the services that use volume \(transfer.volume) have their own copies on \(store.names(of: sources)). Name one of those nodes with --node."
             )
         }
-        return plans
+        return writers + plans.filter(\.service.spec.onlyReadsVolumes)
+    }
+
+    /// The constraints that start the service on the nodes where it has run.
+    func pin(in store: Store) -> [String] {
+        guard service.isReplicated else { return [] }
+        let homes =
+            transfer == nil || !service.spec.onlyReadsVolumes
+            ? nil : DataLocation(of: service, in: store, now: store.now).nodes
+        return PinnedService.constraints(
+            keeping: service.userSpec,
+            on: Set((homes ?? []) + [source.id]),
+            in: store
+        )
     }
 
     /// Returns `nil` if the service need not stop.
@@ -49,7 +64,9 @@ extension VolumeMovePlan {
         let name = service.name
         let isStopped = service.userSpec.mode.replicas == 0
         let homes = (DataLocation(of: service, in: store, now: store.now).nodes ?? []).uniqued()
-        guard service.isReplicated, homes.count <= 1 else {
+        let staysInPlace =
+            service.spec.onlyReadsVolumes && (service.spec.mode == .global || homes.count > 1)
+        guard staysInPlace || service.isReplicated && homes.count <= 1 else {
             if isStopped { return nil }
             throw Rejection("skep cannot stop \(name) on only one of its nodes. \(remedy)")
         }
@@ -82,7 +99,7 @@ extension VolumeMovePlan {
         self.service = service
         self.transfer = transfer
         volumes = [transfer.volume]
-        source = isBackup ? node : homes.first.flatMap { store.node($0) } ?? node
+        source = isBackup || staysInPlace ? node : homes.first.flatMap { store.node($0) } ?? node
         target = node
         constraint = Self.constraint(selecting: node, in: store)
         replaced = []
@@ -116,7 +133,8 @@ extension VolumeMovePlan {
             return homes.contains(node.id) || (homes.isEmpty && !isBackup)
         }
         // A service that runs elsewhere must end up on the restored data.
-        return present.isEmpty && !isBackup ? users.filter(isServer) : present
+        guard !isBackup, present.allSatisfy(\.isGlobal) else { return present }
+        return users.filter(isServer) + present
     }
 
     private func checkRestart(accepting accepted: [RiskAcceptance], in store: Store)

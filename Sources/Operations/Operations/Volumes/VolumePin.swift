@@ -13,8 +13,6 @@ struct VolumePin {
     let rollbackNote: LocalizedText
     /// For a command that cannot stay to remove the pin.
     let warning: LocalizedText
-    /// Constraints cannot give each slot its own node.
-    let slotWarning: LocalizedText?
     private let constraints: [String]
     /// The most replicas on one node, if the data is on several nodes.
     private let limit: UInt64?
@@ -93,10 +91,6 @@ struct VolumePin {
                     : "Let the service run on \(names), or move the volume first."
             )
         }
-        slotWarning =
-            current == 0 && spec.hasVolumePerSlot && Set(homes).count > 1
-            ? "\(service.name): Swarm can give a slot the node of another slot, where its volume is empty. Check skep status afterward."
-            : nil
         let volumeNames = Amount.list(volumes)
         warning =
             "\(service.name): volume \(volumeNames) stays on \(names), and the task can start on another node with an empty volume"
@@ -203,7 +197,7 @@ struct VolumePin {
         isPart(of: spec) ? mark(spec, [], limit: nil, spec.update ?? .standard) : spec
     }
 
-    private static func mark(
+    static func mark(
         _ spec: ServiceSpec,
         _ constraints: [String],
         limit: UInt64?,
@@ -221,36 +215,6 @@ extension Store {
     /// The names of some nodes, for a message.
     package func names(of nodes: [NodeID]) -> String {
         Amount.list(nodes.uniqued().map { node($0)?.displayName ?? $0.short }.sorted())
-    }
-
-    /// Whether new registry credentials would restart a task that the update keeps, away from its data.
-    ///
-    /// A task keeps the constraints of a pin or a drain after the service has lost them. Swarm
-    /// ignores other constraints or other credentials, but not both (UPD-3).
-    package func newLoginRisksData(of service: Service, updatedTo sent: ServiceSpec, now: Moment)
-        -> Bool
-    {
-        let spec = sent.withoutMarker
-        // A task that is not running may need the credentials for its pull.
-        guard spec.hasVolumes, !spec.hasDisposableData, !replacesTasks(of: service, with: spec),
-            Readiness(of: service, in: self) >= .running
-        else { return false }
-        let hasOtherPlacement = tasks(of: service.id).contains {
-            $0.isServing && $0.spec.value.effect(of: spec.task) == .misplaced
-        }
-        guard hasOtherPlacement else { return false }
-        do {
-            let pin = try VolumePin(
-                for: spec,
-                replacing: service,
-                inventories: NodeInventories(),
-                in: self,
-                now: now
-            )
-            return pin != nil
-        } catch {
-            return true
-        }
     }
 
     /// Whether a service runs, and still has the pin of an update that has ended.

@@ -43,6 +43,8 @@ package struct StackPlan: Hashable, Sendable {
         package var change: Change
         /// Whether the service is a job or a one-shot service, which an update can rerun (JOB-6).
         package var isJob = false
+        /// The most running tasks that the change replaces or stops.
+        package var restarts = 0
 
         /// The error that stops the whole deployment at this object.
         var rejection: StackError? {

@@ -54,6 +54,13 @@ extension StackSteps {
         step.command = plan.commands.first
         step.note = plan.pins.first?.english ?? step.note
         step.warnings = plan.warnings
+        if let effect = plan.effects.first {
+            step.count(
+                effect,
+                keptLogin: plan.keptLogins.values.first,
+                sendsLogin: options.sendsRegistryAuth
+            )
+        }
         if let error = plan.refusals.first {
             let rejection = StackError.notAdmitted(error)
             step.command = nil
@@ -91,5 +98,31 @@ extension StackRequest {
         )
         requester.inventories = inventories
         return requester
+    }
+}
+
+extension StackSteps.Step {
+    /// Counts the restarts of the step, which depend on whether credentials go with it.
+    fileprivate mutating func count(
+        _ effect: WriteEffect,
+        keptLogin: LocalizedText?,
+        sendsLogin: Bool
+    ) {
+        let name = item.name
+        item.restarts = effect.stoppedCount(sendsLogin: sendsLogin && keptLogin == nil)
+        guard sendsLogin, !effect.replacedByLogin.isEmpty else { return }
+        if let keptLogin {
+            warnings.append(Risk(.image, keptLogin, service: name))
+            if item.change == .credentials { (item.change, command) = (.unchanged, nil) }
+            return
+        }
+        let tasks = Amount.count(effect.replacedByLogin.count, "task")
+        warnings.append(
+            Risk(
+                .downtime,
+                "\(name): if the registry credentials have changed, Swarm restarts \(tasks) that started with other constraints.",
+                service: name
+            )
+        )
     }
 }

@@ -143,10 +143,6 @@ extension StackSteps {
         let hidden = markers.union([StackLabel.image]).map { "deploy.labels \($0)" }
         let reported = differences.filter { !hidden.contains($0.field) }
         let effect = spec.mode.isJob ? .replaced : current.effect(of: spec)
-        if effect == .misplaced, options.sendsRegistryAuth, note == nil {
-            note =
-                "\(spec.name): if the registry credentials have changed too, the new placement replaces every task."
-        }
         return step(.change(reported.isEmpty ? differences : reported, effect), update)
     }
 

@@ -63,7 +63,12 @@ package struct StackRemoval: Sendable {
                 return
             } catch {
                 // Another client has removed the object.
-                if error.status == 404 { return }
+                // While its tasks stop, a removed network gives 500 (moby: daemon/cluster/helpers.go, `getNetwork`).
+                if error.status == 404
+                    || error.status == 500 && error.message.hasSuffix("not found")
+                {
+                    return
+                }
                 guard error.message.contains("in use by task"), attempt < Self.attempts,
                     (try? await Task.sleep(for: .milliseconds(250))) != nil
                 else { throw error }

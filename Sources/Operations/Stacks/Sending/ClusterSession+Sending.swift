@@ -1,3 +1,4 @@
+import Localization
 import UncheckedWrites
 package import Basics
 package import ClusterSession
@@ -29,7 +30,11 @@ extension ClusterSession {
         removesOrphans: Bool = true
     ) async throws(EngineError) -> CommandOutcome {
         let resolved = await withDigest(admitted.command, options)
-        let (command, options, warning) = await withLogin(resolved.command, resolved.options)
+        let (command, options, warning) = await withLogin(
+            resolved.command,
+            resolved.options,
+            unless: admitted.keptLogin
+        )
         var outcome = try await recordingReleases(
             around: command,
             isRollback: isRollback || admitted.command.startsRollback,
@@ -56,10 +61,12 @@ extension ClusterSession {
     }
 
     /// Gives a rollback the best registry credentials that skep may use, and withholds harmful ones.
-    private func withLogin(_ command: ClusterCommand, _ options: RequestOptions) async
-        -> (command: ClusterCommand, options: RequestOptions, warning: String?)
-    {
-        if options.sendsRegistryAuth, let warning = await reasonToKeepLogin(for: command) {
+    private func withLogin(
+        _ command: ClusterCommand,
+        _ options: RequestOptions,
+        unless keptLogin: LocalizedText?
+    ) async -> (command: ClusterCommand, options: RequestOptions, warning: String?) {
+        if options.sendsRegistryAuth, let warning = keptLogin?.english {
             var options = options
             options.sendsRegistryAuth = false
             return (command, options, warning)
@@ -78,16 +85,6 @@ extension ClusterSession {
         return (
             login.keepingCredentials(in: command, store: store), options, login.warning(for: spec)
         )
-    }
-
-    private func reasonToKeepLogin(for command: ClusterCommand) async -> String? {
-        guard case .updateService(let id, _, let spec) = command else { return nil }
-        let snapshot = await snapshot()
-        guard let service = snapshot.store.service(id),
-            snapshot.store.newLoginRisksData(of: service, updatedTo: spec, now: snapshot.now)
-        else { return nil }
-        return
-            "\(service.name) keeps its registry credentials until its next release, because new ones could restart it on another node with an empty volume."
     }
 
     /// Admits a command in the current state, and sends it.

@@ -39,7 +39,11 @@ package enum RollbackLogin: Sendable {
 
     package func warning(for spec: ServiceSpec) -> String? {
         let image = ImageMessages.short(spec.task.container.image)
-        let update = "docker service update --with-registry-auth \(spec.name)"
+        // The tasks keep the constraint of a pin, so new credentials alone would move them.
+        let pin = (spec.marker?.constraints ?? []).map {
+            " --constraint-add " + QuotedCommand.quoted($0)
+        }
+        let update = "docker service update --with-registry-auth\(pin.joined()) \(spec.name)"
         switch self {
         case .notNeeded, .sent: return nil
         case .stored:

@@ -96,5 +96,29 @@ extension KoreanTexts {
             %@의 업데이트가 끝나지 않아, 다시 시작하면 모든 태스크가 그 릴리스를 받습니다.
         Finish the update or roll it back first.
             먼저 업데이트를 끝내거나 롤백하세요.
+        After a stop of %@, Swarm can give a slot the node of another slot, where its volume is empty.
+            %@: 중지한 뒤에는 Swarm이 슬롯을 다른 슬롯의 노드에 배치할 수 있고, 그 노드에서는 볼륨이 비어 있습니다.
+        %@: a task is still stopping, and a new one can start on its volume %@ before it has exited
+            %@: 아직 중지 중인 태스크가 있으며, 종료되기 전에 새 태스크가 같은 볼륨(%@)에서 시작될 수 있습니다
+        %@: every task gets release %@, whose update has not finished.
+            %@: 업데이트가 끝나지 않은 릴리스(%@)가 모든 태스크에 적용됩니다.
+        The update of %@ is unfinished, and this change gives its new %@ to %@.
+            %@: 업데이트가 끝나지 않았으며, 이 변경은 새 설정(%@)을 %@에 적용합니다.
+        %@ working task
+            정상 태스크 %@개
+        %@ keeps its registry credentials until its next release, because new ones could restart it on another node with an empty volume. To renew them on its node, %@, and deploy again.
+            %@: 새 레지스트리 자격 증명을 보내면 빈 볼륨이 있는 다른 노드에서 재시작될 수 있으므로 다음 릴리스까지 기존 자격 증명을 유지합니다. 같은 노드에서 갱신하려면 다음을 수행한 뒤 다시 배포하세요: %@
+        %@: its task keeps skep's temporary constraint, so docker stack deploy with new registry credentials restarts it, possibly on another node with an empty volume. To prevent that move, %@.
+            %@: 태스크에 skep의 임시 제약 조건이 남아 있어, 새 레지스트리 자격 증명으로 docker stack deploy를 실행하면 빈 볼륨이 있는 다른 노드에서 재시작될 수 있습니다. 이동을 막는 방법: %@
+        run %@
+            %@ 실행
+        add %@ to its stack file
+            스택 파일에 %@ 추가
+        run %@, and add %@ to its stack file
+            %@ 실행 후 스택 파일에 %@ 추가
+        %@: if the registry credentials have changed, Swarm restarts %@ that started with other constraints.
+            %@: 레지스트리 자격 증명이 바뀌었다면 Swarm이 다른 제약 조건으로 시작된 %@를 재시작합니다.
+        %@; the next deployment with new registry credentials restarts it
+            %@. 새 레지스트리 자격 증명으로 다음에 배포하면 재시작됩니다
         """#
 }

@@ -106,5 +106,35 @@ extension KoreanTexts {
             적어도 %@에서 사용
         %@ of %@ addresses are in use
             주소 %2$@개 중 %1$@개 사용 중
+        check the machine and its connection to the managers with skep why %@
+            skep why %@ 명령으로 머신과 매니저 연결을 확인하세요
+        no error of %@ has named it
+            %@의 오류 중 이 서비스를 언급한 것이 없습니다
+        %@ logged errors that name it before its last update, which may have fixed them
+            %@: 마지막 업데이트 전에 이 서비스를 언급한 오류가 있습니다. 업데이트로 해결되었을 수 있습니다
+        only if skep network check --probe finds that the virtual IPs work, add the label %@=true
+            skep network check --probe로 가상 IP가 동작하는 것을 확인한 경우에만 %@=true 레이블을 추가하세요
+        explain the state of a task, service or node, and where a replica would run
+            태스크, 서비스, 노드의 상태와 레플리카가 실행될 위치 설명
+        no such service, task or node: %@
+            해당 서비스, 태스크 또는 노드가 없습니다: %@
+        its new tasks run now, so continue it
+            새 태스크가 지금은 실행 중이므로 업데이트를 재개하세요
+        Likely to recover too: %@
+            함께 복구될 가능성이 높은 서비스: %@
+        logs new errors since its last release
+            마지막 릴리스 이후 새 오류를 기록합니다
+        new errors
+            새 오류
+        read them
+            오류를 확인하세요
+        Recent failures
+            최근 실패
+        %@ × on %@, last %@ ago: %@
+            %2$@에서 %1$@회, 마지막은 %3$@ 전: %4$@
+        if it fails again:
+            다시 실패하면:
+        Swarm would choose %@, which could not start the last task: %@
+            Swarm이 선택할 노드는 %@인데, 이 노드는 마지막 태스크를 시작하지 못했습니다: %@
         """#
 }

@@ -146,8 +146,6 @@ extension KoreanTexts {
             로컬 볼륨은 노드에 남으므로, 업데이트나 재시작, 드레인으로 다른 노드로 옮겨진 태스크는 빈 볼륨으로 시작합니다
         pin the service to the nodes that have its data
             데이터가 있는 노드에 서비스를 고정합니다
-        check the machine and its connection to the managers
-            머신과 매니저 연결을 확인합니다
         stale entry %@
             이전 항목 %@
         is pinned to %@ by a volume move that is in progress or was interrupted

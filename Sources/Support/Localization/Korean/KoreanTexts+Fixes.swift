@@ -92,8 +92,6 @@ extension KoreanTexts {
             영구히 잃었다면 삭제하세요
         if it reads the swarm, run it on a manager
             스웜을 읽는다면 매니저에서 실행하세요
-        if skep network check --probe finds that the virtual IPs work, route to them
-            skep network check --probe에서 가상 IP가 동작한다면 가상 IP로 라우팅하세요
         if the nodes can pull %@, which skep has not checked
             노드가 %@{을} 풀할 수 있어야 합니다(확인하지 않음)
         if the nodes use this port, remove it and publish another

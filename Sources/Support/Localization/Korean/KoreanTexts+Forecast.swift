@@ -10,8 +10,6 @@ extension KoreanTexts {
             실행
         forecast the result of a command without running it, such as whatif drain node2
             whatif drain node2처럼 명령의 결과만 예측, 실행하지 않음
-        explain a task's state and placement, or where a service's next replica would run
-            태스크가 대기하거나 배치된 이유, 다음 레플리카가 갈 노드
         drain a node, starting replacements first, N per service at a time; or show progress
             노드 비우기, 서비스마다 N개씩 대체 태스크 먼저, 진행 중이면 보여 줌
         READY

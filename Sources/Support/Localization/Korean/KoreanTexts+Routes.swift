@@ -84,8 +84,6 @@ extension KoreanTexts {
             다음 네트워크 중 하나를 쓰고 %@ 레이블에 지정하세요: %@
         use the port that the application listens on
             애플리케이션이 수신하는 포트를 쓰세요
-        no error of %@ has named it since its last update
-            마지막 업데이트 이후 %@의 오류에 이 서비스가 나오지 않았습니다
         The proxy %@ has no running task
             프록시 %@에 실행 중인 태스크가 없습니다
         %@ has other options for %@, so Traefik can drop it for both

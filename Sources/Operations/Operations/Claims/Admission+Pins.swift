@@ -5,7 +5,7 @@ import Scheduling
 import SwarmModel
 import SwarmStore
 
-// The risks that follow from the tasks that a spec replaces or adds.
+// Completes a spec with the pin that keeps its new tasks with their data.
 extension Admission {
     /// Pins a service whose new tasks could start away from their volumes.
     func keepVolumes(of service: Service, _ spec: inout ServiceSpec, _ decision: inout Decision)
@@ -19,6 +19,9 @@ extension Admission {
         let starts = service.userSpec.mode.replicas == 0
         // The deployment's plan has chosen the nodes, and may have asked their engines.
         if starts, requester.operation == .deployment, VolumePin.isPart(of: spec) { return }
+        if service.stoppedCount != nil, SlotStart(of: location(of: service))?.nextSpec == spec {
+            return
+        }
         do throws(Refusal) {
             guard needsPin(spec, replacing: service, starts: starts),
                 let pin = try VolumePin(
@@ -39,7 +42,7 @@ extension Admission {
             if isRelease, !requester.rollsBack, sent.marker?.kind != .rollback {
                 decision.pin = "\(pin.text) \(pin.rollbackNote)"
             }
-            decision.warn(.data, pin.slotWarning, of: service)
+
             spec = pinned
         } catch {
             // A supervisor only does what Swarm would have done.
@@ -68,11 +71,6 @@ extension Admission {
         location(of: service).discardWarning
     }
 
-    func stopsTasks(of service: Service, with spec: ServiceSpec) -> Bool {
-        let isScaledDown = (spec.mode.replicas ?? 0) < (service.spec.mode.replicas ?? 0)
-        return isScaledDown || store.replacesTasks(of: service, with: spec.withoutMarker)
-    }
-
     /// Returns a service that is created again to the nodes on which it has left its data.
     func decide(creating requested: ServiceSpec) -> Decision {
         var decision = Decision(command: .createService(requested))
@@ -85,6 +83,10 @@ extension Admission {
         var stopped = Service(id: ServiceID(using: &random), spec: requested)
         stopped.spec.mode = .replicated(replicas: 0)
         var spec = requested
+        let start = WriteEffect(of: stopped, sending: spec, in: store, now: now)
+        for hazard in start.dataHazards(with: requester.inventories) {
+            decision.warn(.data, hazard.text, of: stopped)
+        }
         do {
             try keepVolumes(of: stopped, &spec, &decision)
         } catch {
@@ -114,60 +116,7 @@ extension Admission {
         }
         if starts { return true }
         return (spec.hasVolumes || spec.task.container.runsDatabase) && !requester.followsDocker
-            && store.replacesTasks(of: service, with: spec.withoutMarker)
-    }
-
-    /// Any update reruns a job, and stops its running tasks (OBJ-15, JOB-6).
-    ///
-    /// A one-shot service runs again if its task is replaced.
-    func checkJob(_ service: Service, _ spec: ServiceSpec, _ decision: inout Decision)
-        throws(Refusal)
-    {
-        guard [nil, .deployment].contains(requester.operation) else { return }
-        decision.warn(.job, runWarning(for: spec, replacing: service), of: service)
-        guard service.spec.mode.isJob else { return }
-        guard requester.operation == nil, !requester.followsDocker, spec.task == service.spec.task,
-            spec.labels != service.spec.labels
-        else { return }
-        let refusal = Refusal(
-            .rerun,
-            "Any update reruns job \(service.name), even a label change.",
-            service: service.name,
-            remedy: "Make the change together with the job's next run."
-        )
-        if let refusal = unlessAccepted(refusal, for: service.name) { throw refusal }
-    }
-
-    private func runWarning(for spec: ServiceSpec, replacing service: Service) -> LocalizedText? {
-        let isJob = service.spec.mode.isJob
-        let isRunning = store.counts(of: service.id).running > 0
-        if isJob, isRunning {
-            return "\(service.name): running job tasks are stopped, even if unfinished"
-        }
-        // A restart asks for a run, and the plan of a deployment names each one.
-        let isRestart = spec.task.forceUpdate > service.spec.task.forceUpdate
-        guard requester.operation == nil, !isRestart, spec.mode.replicas != 0,
-            service.userSpec.effect(of: spec.withoutMarker) == .replaced,
-            Workload(of: service, in: store, now: now).exits
-        else { return nil }
-        return "\(service.name) is meant to exit, and this change runs it again."
-    }
-
-    func writersWarning(for spec: ServiceSpec, replacing service: Service) -> LocalizedText? {
-        let volumes = DataUse.exclusiveVolumes(of: spec)
-        if volumes.isEmpty { return nil }
-        if let overlap = DataUse.overlapWarning(for: spec),
-            store.replacesTasks(of: service, with: spec)
-        {
-            return overlap
-        }
-        let replicas = spec.mode.replicas ?? 0
-        guard replicas > max(1, service.spec.mode.replicas ?? 0),
-            spec.task.placement.maxReplicas != 1,
-            replicas > spec.eligibleNodes(as: service, in: store).count,
-            !volumes.contains(where: { $0.contains("{{") })
-        else { return nil }
-        return
-            "\(service.name): several tasks on one node will write to volume \(Amount.list(volumes))"
+            && WriteEffect(of: service, sending: spec.withoutMarker, in: store, now: now)
+                .replacesTasks
     }
 }

@@ -1,0 +1,55 @@
+package import Basics
+package import SwarmModel
+package import SwarmStore
+
+// Tells the failures that lead to a slot's current task from those that are history.
+extension Store {
+    /// A task that has run this long has ended the failures before it.
+    package static let recoveryTime = Duration.seconds(300)
+
+    /// Returns the unbroken run of failed tasks that leads to a slot's current task, oldest first.
+    ///
+    /// `slot` has the tasks of one slot, oldest first. A stop, an update or a long run breaks it.
+    package func presentFailures(in slot: [SwarmTask], now: Moment) -> [SwarmTask] {
+        guard let end = slot.lastIndex(where: \.isDesired) ?? slot.indices.last else { return [] }
+        var next = slot[end]
+        let service = service(next.serviceID)
+        let isStopped = next.desiredState == .remove || service?.spec.mode.replicas == 0
+        let delay = next.spec.value.restart?.effectiveDelay ?? .zero
+        let longestProof = (Self.recoveryTime + delay) * 2
+        if isStopped || next.state == .running && now - next.meta.createdAt > longestProof {
+            return []
+        }
+        var run = next.countsAsFailure ? [next] : []
+        for task in slot[..<end].reversed() {
+            guard task.countsAsFailure, next.isRestart(of: task) else { break }
+            run.append(task)
+            if next.meta.createdAt - task.meta.createdAt > Self.recoveryTime + delay { break }
+            next = task
+        }
+        return run.reversed()
+    }
+}
+
+extension SwarmTask {
+    /// Whether the task failed.
+    ///
+    /// A complete task can count as failed, because an unhealthy container may exit with 0 when it
+    /// is stopped.
+    package var hasFailed: Bool {
+        guard state == .complete else { return state == .failed || state == .rejected }
+        return jobIteration == nil && (spec.value.restart?.condition ?? .any) == .any
+    }
+
+    fileprivate var countsAsFailure: Bool { hasFailed && !isEvicted }
+
+    /// Swarm marks a failed task for shutdown in the transaction that creates its replacement.
+    ///
+    /// - Source: swarmkit `manager/orchestrator/restart/restart.go`, `Restart`.
+    fileprivate func isRestart(of task: SwarmTask) -> Bool {
+        // A job can refill a slot much later (JOB-8).
+        guard jobIteration == nil else { return jobIteration == task.jobIteration }
+        return meta.createdAt - task.meta.updatedAt <= .seconds(2)
+            && (spec == task.spec || task.spec.value.effect(of: spec.value) != .replaced)
+    }
+}
