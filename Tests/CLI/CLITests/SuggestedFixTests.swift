@@ -272,9 +272,11 @@ struct SuggestedFixTests {
             $0.checkName == "traefik-bypasses-vip"
         }
         #expect(
-            finding?.dialogFix?.dockerCommand?.text
-                == label.map { "docker service update --label-add \($0)=true web" }
+            finding?.fixes.text.english.split(separator: " ").last.map(String.init)
+                == label.map { $0 + "=true" }
         )
+        // The label breaks the route on a kernel without IPVS.
+        #expect(finding?.fixes.first?.command == nil)
     }
 
     @Test(arguments: [
@@ -291,7 +293,7 @@ struct SuggestedFixTests {
             $0.checkName == "traefik-bypasses-vip"
         }
         #expect(
-            finding?.dialogFix?.dockerCommand?.text.contains("traefik.\(prefix).lbswarm") == true
+            finding?.fixes.text.english.contains("traefik.\(prefix).lbswarm") == true
         )
     }
 

@@ -38,10 +38,13 @@ extension LabTests {
         try lab.skepOverTLS("wait", name)
         #expect(try traefikServers().count == 2)
 
-        let advice = #/docker (service update --label-add \S+lbswarm=true [\w-]+)/#
+        let advice = #/add the label (\S+lbswarm=true)/#
         func checks() -> String { lab.skep(["status", "--checks", "--format", "json"]).output }
         let fix = try #require(checks().firstMatch(of: advice)).1
-        _ = try lab.run(on: "m1", fix.split(separator: " ").map(String.init) + ["--detach"])
+        _ = try lab.run(
+            on: "m1",
+            ["service", "update", "--detach", "--label-add", String(fix), name]
+        )
         #expect(!checks().contains(advice))
 
         try lab.skepOverTLS("set", "image", "\(name)=lab/web:2", "--no-resolve-image", "--wait")
