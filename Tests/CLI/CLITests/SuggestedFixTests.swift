@@ -103,11 +103,6 @@ struct SuggestedFixTests {
             cause: "\(create) -p 80:80 plain:1.0",
             choices: ["COMMAND": "true"]
         ),
-        Problem(
-            check: "traefik-bypasses-vip",
-            cause:
-                "\(create) --label traefik.http.services.web.loadbalancer.server.port=80 plain:1.0"
-        ),
         Problem(check: "port", cause: "\(create) -p 7946:80 plain:1.0"),
         Problem(check: "marker", cause: "\(create) --label skep.canary=edited plain:1.0"),
         Problem(check: "managers", managers: 2),
@@ -183,7 +178,7 @@ struct SuggestedFixTests {
         var fixed: Set<String> = []
         while let finding = FindingList(swarm.snapshot, at: swarm.now, withRisks: true).all.first(
             where: {
-                checks.contains($0.checkName)
+                checks.contains($0.checkName) && $0.checkName != "traefik-bypasses-vip"
             })
         {
             try #require(

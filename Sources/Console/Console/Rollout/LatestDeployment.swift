@@ -21,8 +21,9 @@ struct LatestDeployment: Sendable {
         let start = entry?.createdAt ?? members.map(\.update.start).max() ?? .zero
         let together =
             entry == nil && members.count > 1
-            ? StackLog(of: stack, in: cluster.store, now: cluster.snapshot.now).unrecordedServices
-            : nil
+            ? StackLog(of: stack, in: cluster.store, now: cluster.snapshot.now).unrecordedServices(
+                including: start
+            ) : nil
         let current = members.filter { member in
             let isUnfinished = cluster.diagnosis(of: member.service).hasUnfinishedUpdate
             return isUnfinished

@@ -39,5 +39,13 @@ package struct StackRemovalText {
             Amount.count(members.secrets.count { removed.contains(.secret($0)) }, "secret"),
         ]
         lines.append("This also removes \(Amount.list(parts)).")
+        let records = members.services.compactMap { store.service($0) }.flatMap {
+            store.recordsOutlasting($0)
+        }
+        if !records.isEmpty {
+            lines.append(
+                "skep keeps its records of where the volumes are. After you have deleted the volumes, run docker config rm \(records.uniqued().joined(separator: " "))"
+            )
+        }
     }
 }

@@ -15,6 +15,7 @@ import SwarmStore
 ///   the same way.
 /// - If a workload was rejected or failed to start, the same error occurs on that node, or on all
 ///   nodes if it never started.
+/// - Failures from which the service has recovered, or that came before a stop, do not count.
 ///
 /// Managers report an unhealthy container that exits with code 0 as complete. Such a workload is
 /// therefore expected to run briefly and exit, and not to fail its health check.
@@ -71,17 +72,32 @@ struct ObservedContainers: Sendable {
         for service in store.services {
             var before: SwarmTask?
             var bySpec: [(spec: Shared<TaskSpec>, tasks: [(SwarmTask, Moment?)])] = []
+            let old = Self.oldFailures(of: service, in: store, at: now)
             // The tasks are ordered by slot, oldest first.
             for task in store.tasks(of: service.id) {
+                defer { before = task }
+                if old.contains(task.id) { continue }
                 let last = before?.slotKey == task.slotKey ? before : nil
                 let released = last.flatMap { Self.release(of: task, after: $0, service) }
                 let index = bySpec.firstIndex { $0.spec == task.spec } ?? bySpec.count
                 if index == bySpec.count { bySpec.append((task.spec, [])) }
                 bySpec[index].tasks.append((task, released))
-                before = task
             }
             for (spec, tasks) in bySpec { record(tasks, of: spec.value, at: now) }
         }
+    }
+
+    /// The failures of a service's current containers that do not lead to any of its current tasks.
+    private static func oldFailures(of service: Service, in store: Store, at now: Moment) -> Set<
+        TaskID
+    > {
+        let failed = store.tasks(of: service.id).filter {
+            $0.hasFailed && $0.spec.value.container == service.spec.task.container
+        }
+        let present = Set(failed.map(\.slotKey)).flatMap {
+            store.presentFailures(in: store.tasks(of: service.id, in: $0), now: now)
+        }
+        return Set(failed.map(\.id)).subtracting(present.map(\.id))
     }
 
     /// Returns when a task may start after its predecessor has ended: at once, or after the restart

@@ -51,10 +51,15 @@ package struct StackLog: Sendable {
         }
     }
 
-    /// The services of the latest deployment, if another client has made it, as an undo sees them.
-    package var unrecordedServices: [String]? {
-        UnrecordedDeployment(in: StackState(of: services), after: inEffect.last, of: self)?.changes
-            .map(\.name)
+    /// Returns the services of another client's latest deployment as an undo sees them, unless it
+    /// ended before the time.
+    package func unrecordedServices(including time: Moment) -> [String]? {
+        let found = UnrecordedDeployment(
+            in: StackState(of: services),
+            after: inEffect.last,
+            of: self
+        )
+        return found.flatMap { time <= $0.latestEnd ? $0.changes.map(\.name) : nil }
     }
 
     var lastNumber: Int { entries.last?.number ?? 0 }

@@ -111,7 +111,22 @@ package struct DataRecord: Sendable {
         )
     }
 
-    private static func name(of service: String) -> String {
+    fileprivate static func name(of service: String) -> String {
         RecordLabels.configName("skep-data", service)
+    }
+}
+
+extension Store {
+    /// Returns the names of the configs that record where a service's volumes are after its removal.
+    package func recordsOutlasting(_ service: Service) -> [String] {
+        let isWritten =
+            DataRecord.write(before: .removeService(service.id), in: self, now: now) != nil
+        let data =
+            isWritten || DataRecord(of: service.name, in: self) != nil
+            ? [DataRecord.name(of: service.name)] : []
+        let moves = VolumeRecord.all(of: service.spec, in: self).compactMap { record -> String? in
+            if case .removeConfig(let id) = record.removal { config(id)?.name } else { nil }
+        }
+        return data + moves
     }
 }

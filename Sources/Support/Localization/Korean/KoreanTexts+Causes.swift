@@ -116,8 +116,6 @@ extension KoreanTexts {
             skep network check --probe로 가상 IP가 동작하는 것을 확인한 경우에만 %@=true 레이블을 추가하세요
         explain the state of a task, service or node, and where a replica would run
             태스크, 서비스, 노드의 상태와 레플리카가 실행될 위치 설명
-        no such service, task or node: %@
-            해당 서비스, 태스크 또는 노드가 없습니다: %@
         its new tasks run now, so continue it
             새 태스크가 지금은 실행 중이므로 업데이트를 재개하세요
         Likely to recover too: %@

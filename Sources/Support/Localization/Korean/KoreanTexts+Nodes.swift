@@ -114,8 +114,6 @@ extension KoreanTexts {
             노드가 워커가 되면 제거할 수 있습니다.
         %@ gets no new tasks, because its availability is %@
             %@: 가용성이 %@ 상태여서 새 태스크를 받지 않습니다
-        activate it
-            활성화하세요
         %@ is ready and runs %@. Swarm does not move running tasks to a node that joins or returns
             %@: ready 상태이며 %@ 실행 중입니다. Swarm은 새로 합류하거나 돌아온 노드로 실행 중인 태스크를 옮기지 않습니다
         move %@ to it
@@ -144,8 +142,6 @@ extension KoreanTexts {
             %@: Docker는 실행 중이지만 더 이상 스웜에 속해 있지 않습니다
         Docker runs on %@, but has joined a swarm as another node
             %@: Docker는 실행 중이지만 다른 노드로 스웜에 합류했습니다
-        remove the old entry
-            이전 항목을 삭제하세요
         Docker runs on %@, and reports an error of its swarm: %@
             %@: Docker가 실행 중이며 스웜 오류를 보고합니다: %@
         check that %@ can connect to the managers at %@

@@ -196,5 +196,7 @@ extension KoreanTexts {
             %@ %@의 내용이 바뀌었지만 Docker는 이를 업데이트할 수 없습니다. --renew로 %@을(를) 만들어 교체하세요.
         Scale stack %@ to 0
             스택 %@을(를) 0으로 줄이기
+        skep keeps its records of where the volumes are. After you have deleted the volumes, run docker config rm %@
+            skep은 볼륨 위치에 대한 기록을 유지합니다. 볼륨을 삭제한 뒤 다음을 실행하세요: docker config rm %@
         """#
 }

@@ -16,7 +16,11 @@ import Testing
 /// Produces every kind of finding, checks that all readers agree, and applies the fix.
 struct FindingAgreementTests {
     @Test func `every kind of finding has a case`() {
-        #expect(Set(FindingCase.all.map(\.kind)) == Set(Finding.Kind.all.map(\.name)))
+        // `ReleaseErrorTests` has the finding that needs logs.
+        #expect(
+            Set(FindingCase.all.map(\.kind) + [Finding.Kind.errors.name])
+                == Set(Finding.Kind.all.map(\.name))
+        )
     }
 
     @Test(arguments: FindingCase.all)

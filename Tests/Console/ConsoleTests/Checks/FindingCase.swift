@@ -375,6 +375,8 @@ struct FindingCase: CustomTestStringConvertible, Sendable {
                 spec.labels["traefik.http.services.web.loadbalancer.server.port"] = "80"
                 spec.endpoint = EndpointSpec(mode: .vip)
             }
+        } repair: { live in
+            try live.update("web") { $0.labels["traefik.swarm.lbswarm"] = "true" }
         },
     ]
 }

@@ -44,7 +44,7 @@ struct FindingsOnScreenTests {
             $0.mode = .replicated(replicas: 0)
         }
         live.run(.seconds(15))
-        #expect(live.text.contains("▲ volume move"))
+        #expect(live.text.contains("volume move") && !live.text.contains("problem F12"))
         #expect(
             live.driver.model.events.events.map(\.message).contains(
                 "db: a volume move has stopped it, to copy its data from node1 to node2"

@@ -203,7 +203,11 @@ struct SwarmCheckTests {
         #expect(mount(Mount(kind: .bind, source: "/srv", target: "/data")) == [])
         #expect(mount(Mount(kind: .volume, source: "pg", target: "/data")) == ["db: pg on node4"])
         builder.change(db) { $0.spec.task.placement.constraints = ["node.role == worker"] }
-        #expect(found(.unpinnedVolume, in: builder) == ["db: pg on node4"])
+        #expect(
+            found(.unpinnedVolume, in: builder) == [
+                "db: pg on node4; the next deployment with new registry credentials restarts it"
+            ]
+        )
         builder.change(db) { $0.spec.task.placement.constraints = ["node.hostname == node4"] }
         #expect(found(.unpinnedVolume, in: builder) == [])
     }

@@ -96,7 +96,11 @@ struct ReleaseErrorTests {
 
     @Test mutating func `the rollout screen shows the rates and the new messages`() throws {
         live.driver.command("rollout web")
-        for _ in 0..<2 {
+        // The console has begun to read a log before the screen was opened.
+        _ = live.driver.takeAllEffects()
+        live.driver.pass(.seconds(4))
+        for _ in 0..<6 {
+            defer { live.driver.pass(.seconds(1)) }
             for case .openLogs(let request, let stream) in live.driver.takeAllEffects()
             where !request.follow {
                 guard case .task(let id) = request.target, let task = live.store.task(id) else {
@@ -108,5 +112,12 @@ struct ReleaseErrorTests {
         }
         #expect(live.text.contains("UPDATED, NEW ERRORS"), "\(live.text)")
         #expect(live.text.contains(#/Errors 0 → \d\d a minute in each task \d\d× cannot save/#))
+
+        live.driver.command("problems")
+        #expect(
+            live.text.contains("▲ 1 problem F12") && live.text.contains("web: logs new errors"),
+            "\(live.text)"
+        )
+        #expect(live.driver.model.findings.problems.map(\.kind.setsExitCode) == [false])
     }
 }

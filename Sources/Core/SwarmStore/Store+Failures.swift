@@ -1,6 +1,5 @@
 package import Basics
 package import SwarmModel
-package import SwarmStore
 
 // Tells the failures that lead to a slot's current task from those that are history.
 extension Store {
@@ -22,7 +21,9 @@ extension Store {
         }
         var run = next.countsAsFailure ? [next] : []
         for task in slot[..<end].reversed() {
-            guard task.countsAsFailure, next.isRestart(of: task) else { break }
+            guard task.countsAsFailure,
+                next.isRestart(of: task, lastChange: service?.meta.updatedAt)
+            else { break }
             run.append(task)
             if next.meta.createdAt - task.meta.createdAt > Self.recoveryTime + delay { break }
             next = task
@@ -43,13 +44,17 @@ extension SwarmTask {
 
     fileprivate var countsAsFailure: Bool { hasFailed && !isEvicted }
 
-    /// Swarm marks a failed task for shutdown in the transaction that creates its replacement.
+    /// Only a change of the service can come between a failure and the next task. Swarm marks a
+    /// failed task for shutdown in the transaction that creates its replacement.
     ///
     /// - Source: swarmkit `manager/orchestrator/restart/restart.go`, `Restart`.
-    fileprivate func isRestart(of task: SwarmTask) -> Bool {
+    fileprivate func isRestart(of task: SwarmTask, lastChange: Moment?) -> Bool {
         // A job can refill a slot much later (JOB-8).
         guard jobIteration == nil else { return jobIteration == task.jobIteration }
-        return meta.createdAt - task.meta.updatedAt <= .seconds(2)
+        let isDirect =
+            (lastChange ?? .zero) <= task.meta.createdAt
+            || meta.createdAt - task.meta.updatedAt <= .seconds(2)
+        return isDirect
             && (spec == task.spec || task.spec.value.effect(of: spec.value) != .replaced)
     }
 }
