@@ -41,10 +41,8 @@ extension SystemEnvironment {
         }
     }
 
-    func script(of rehearsal: DryRun) throws(EngineError) -> any ForecastScript {
-        guard case .deployment(let operation) = rehearsal,
-            let request = planned(by: operation)
-        else {
+    func script(of operation: OperationID) throws(EngineError) -> any ForecastScript {
+        guard let request = planned(by: operation) else {
             throw EngineError(status: 409, message: "the plan has expired: run the command again")
         }
         return try request.checkedDryRun()

@@ -54,7 +54,7 @@ package protocol ConsoleEnvironment: Sendable {
     /// Returns the script that simulates a planned stack deployment on a copy of the cluster.
     ///
     /// - Throws: an error if the plan no longer exists.
-    func script(of rehearsal: DryRun) throws(EngineError) -> any ForecastScript
+    func script(of operation: OperationID) throws(EngineError) -> any ForecastScript
 
     /// Executes the operation's plan and passes each progress line to `report`.
     ///

@@ -96,10 +96,13 @@ struct EffectRunner {
             lookAhead(as: id) { [session] () async throws(EngineError) in
                 try await session.forecastRecorded(request)
             }
-        case .rehearse(let rehearsal, let id):
+        case .rehearse(let rehearsal):
+            lookAhead(as: rehearsal.id) { [session] () async throws(EngineError) in
+                try await session.rehearse(rehearsal.script)
+            }
+        case .rehearseDeployment(let operation, let id):
             lookAhead(as: id) { [session, environment] () async throws(EngineError) in
-                if let script = rehearsal.script { return try await session.rehearse(script) }
-                return try await session.rehearse(try environment.script(of: rehearsal))
+                try await session.rehearse(try environment.script(of: operation))
             }
         case .cancelForecast(let id): forecasts.removeValue(forKey: id)?.cancel()
 

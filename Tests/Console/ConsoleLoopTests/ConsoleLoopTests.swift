@@ -58,7 +58,7 @@ import UncheckedWrites
             _ call: StackCall,
             operation: OperationID
         ) async -> Result<StackPlanText, EngineError> { .success(StackPlanText(lines: [])) }
-        func script(of rehearsal: DryRun) throws(EngineError) -> any ForecastScript {
+        func script(of operation: OperationID) throws(EngineError) -> any ForecastScript {
             throw EngineError(status: 409, message: "there is no plan")
         }
         func deployStack(

@@ -57,7 +57,9 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     /// Compute a forecast and reply with ``ConsoleMessage/forecast(_:_:)`` until canceled.
     case forecast(ForecastRequest, ForecastID)
     /// Like `forecast`, for an operation that consists of several commands.
-    case rehearse(DryRun, ForecastID)
+    case rehearse(Rehearsal)
+    /// Like `forecast`, for the operation's stack plan.
+    case rehearseDeployment(OperationID, ForecastID)
     case cancelForecast(ForecastID)
     /// Load the scheduler's report on a task and reply with ``ConsoleMessage/placement(_:_:)``.
     case askPlacement(PlacementQuestion)

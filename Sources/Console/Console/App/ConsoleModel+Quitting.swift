@@ -72,7 +72,7 @@ extension DialogBuilder {
             )
         }
         contents.needsAcceptance = true
-        contents.action = .quit
+        contents.action = DialogAction { _, _ in [.quit] }
         return contents
     }
 }

@@ -177,30 +177,6 @@ indirect enum Change: Hashable, Sendable {
     }
 }
 
-/// The action to perform after the user confirms a dialog.
-enum ConfirmedAction: Hashable, Sendable {
-    case command(ClusterCommand)
-    /// Several commands, run in order.
-    case commands([ClusterCommand])
-    case removeStack(String)
-    case deployStack(OperationID)
-    case rollBackStack(StackRollback)
-    case createFromFile(FileObjectKind, name: String, path: String)
-    case changeSpec(ObjectReference, version: UInt64, SpecEdit)
-    case rotateData(DataRotation)
-    case branch(Moment)
-    case safeDrain(NodeID, SafeDrain.Options)
-    case rebalance(RebalancePlan)
-    case cleanup(NodeID?)
-    /// Opens the dialog of these changes.
-    case ask([Change])
-    case docker(DockerChange)
-    case storage(StorageChange)
-    case subcommand(SubcommandCall)
-    case answer(OperationID, String)
-    case quit
-}
-
 /// A button that opens the dialog of another change instead.
 struct DialogOffer: Sendable {
     let verb: LocalizedText
@@ -283,13 +259,9 @@ struct DialogContent: Sendable {
     /// The validation error for the input.
     var fieldError: LocalizedText?
     /// The action to perform, or `nil` if there is nothing to do.
-    var action: ConfirmedAction?
+    var action: DialogAction?
     /// Additional request options for a live engine.
     var options = RequestOptions()
-    /// Whether the registry's response decides if any task is replaced.
-    var dependsOnRegistry = false
-    /// The plan of an action that only sends commands.
-    var plan: ChangePlan?
     /// Why a subcommand would refuse the same change.
     var refusal: Refusal?
     /// An alternative action with its own button.

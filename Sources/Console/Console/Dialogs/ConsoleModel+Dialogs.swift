@@ -185,25 +185,8 @@ extension ConsoleModel {
         acceptedAt = now
         withTable { table, _ in table.marks = [] }
         if let effects = agree(to: dialog) { return effects }
-        return dialog.parts.filter(\.isPossible).flatMap { part -> [ConsoleEffect] in
-            switch part.contents.action {
-            case nil: []
-
-            case .deployStack(let id)?: beginDeployment(id)
-            case .safeDrain(let id, let options)?:
-                beginSafeDrain(id, options, origin: dialog.origin)
-            case .rebalance(let plan)?: beginRebalance(plan, origin: dialog.origin)
-            case .cleanup(let node)?: beginCleanup(of: node)
-            case .ask(let changes)?: ask(changes, origin: dialog.origin)
-            case .command(.updateService(let id, _, let spec))?
-            where spec.canary != nil && cluster?.store.service(id)?.spec.canary == nil:
-                start(part.contents.action, part, dialog) + showRollout(of: id)
-            case .storage(let change)?: begin(change, origin: dialog.origin)
-            case .subcommand(let call)?: begin(call, origin: dialog.origin)
-            case .answer(let id, let text)?: send(.answer(text), to: id)
-            case .quit?: [.quit]
-            case let action?: start(action, part, dialog)
-            }
+        return dialog.parts.filter(\.isPossible).flatMap { part in
+            part.contents.action?.perform(&self, Confirmation(part: part, dialog: dialog)) ?? []
         }
     }
 
@@ -218,25 +201,22 @@ extension ConsoleModel {
         return []
     }
 
-    private mutating func start(_ action: ConfirmedAction?, _ part: DialogItem, _ dialog: Dialog)
-        -> [ConsoleEffect]
-    {
-        let contents = part.contents
-        if case .rollBackStack(let rollback) = action { stacks.markUndone(rollback.stack) }
-        guard let plan = contents.plan else {
-            return [action?.effect(record(part, dialog))].compactMap(\.self)
-        }
+    /// Sends the commands of a plan whose risks the user has accepted.
+    mutating func send(_ plan: ChangePlan, _ confirmation: Confirmation) -> [ConsoleEffect] {
+        let options = confirmation.part.contents.options
         // Each command checks all builds, so that a canary is never aborted in part.
         let builds =
             cluster?.snapshot.source.isSimulated == false ? plan.draft.rollbacks.map(\.spec) : []
         return plan.acceptingRefusals().map { command in
-            let id = record(part, dialog)
-            if contents.options != RequestOptions() { return .send(command, contents.options, id) }
+            let id = record(confirmation)
+            if options != RequestOptions() { return .send(command, options, id) }
             return builds.isEmpty ? .perform(command, id) : .rollBack(command, id, checking: builds)
         }
     }
 
-    private mutating func record(_ part: DialogItem, _ dialog: Dialog) -> OperationID {
+    /// Adds a change to the operation log. The user can stop one that `hasSteps` between them.
+    mutating func record(_ confirmation: Confirmation, hasSteps: Bool = false) -> OperationID {
+        let (part, dialog) = (confirmation.part, confirmation.dialog)
         let id = operations.takeID()
         operations.add(
             Operation(
@@ -249,7 +229,7 @@ extension ConsoleModel {
                 change: part.change,
                 input: dialog.hasField ? dialog.field.text : nil,
                 originalInput: dialog.originalInput,
-                hasSteps: part.contents.action?.hasSteps == true,
+                hasSteps: hasSteps,
                 known: part.known
             )
         )
@@ -375,34 +355,6 @@ extension ConsoleModel {
         again.show([localized("another client changed this object")] + fields)
         again.markUnread()
         open(late: again, after: operation.at)
-    }
-}
-
-extension ConfirmedAction {
-    /// Whether this is a multi-step operation that can be stopped between steps.
-    fileprivate var hasSteps: Bool {
-        switch self {
-        case .removeStack, .rotateData, .rollBackStack: true
-        default: false
-        }
-    }
-
-    /// Returns the effect that runs this action as one operation, or `nil` if the action manages
-    /// its own operations.
-    fileprivate func effect(_ id: OperationID) -> ConsoleEffect? {
-        switch self {
-        case .command, .commands, .deployStack, .safeDrain, .rebalance, .cleanup, .docker, .storage,
-            .ask, .subcommand, .answer, .quit:
-            nil
-        case .removeStack(let name): .removeStack(name: name, id)
-        case .rollBackStack(let rollback): .rollBackStack(rollback, id)
-        case .branch(let moment): .branch(moment, id)
-        case .createFromFile(let kind, let name, let path):
-            .createFromFile(kind, name: name, path: path, id)
-        case .changeSpec(let reference, let version, let edit):
-            .changeSpec(reference, version: version, edit, id)
-        case .rotateData(let rotation): .rotateData(rotation, id)
-        }
     }
 }
 

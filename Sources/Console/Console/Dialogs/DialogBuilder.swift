@@ -152,7 +152,9 @@ struct DialogBuilder {
         if isForgotten {
             contents.addLine("Both files are deleted when this cluster's console exits.", .dim)
         }
-        contents.action = .branch(moment)
+        contents.action = DialogAction(forecast: .without(.isKnown)) {
+            [.branch(moment, $0.record($1))]
+        }
         return contents
     }
 }

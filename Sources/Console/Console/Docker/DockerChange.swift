@@ -1,3 +1,4 @@
+import ClusterSession
 import Operations
 import Basics
 import Cells
@@ -78,19 +79,6 @@ struct DockerChange: Hashable, Sendable {
     }
 }
 
-extension ConfirmedAction {
-    /// The action with a typed `docker stack` command replaced by the console's own stack
-    /// deployment or removal.
-    var byKey: ConfirmedAction {
-        guard case .docker(let change) = self else { return self }
-        switch change.question {
-        case .deployStack: return .deployStack(change.run)
-        case .removeStack(let name): return .removeStack(name)
-        case .changes: return self
-        }
-    }
-}
-
 extension Change {
     /// Creates the change that a console key would request for the same command, or returns `nil`
     /// if there is none.
@@ -147,7 +135,21 @@ extension DialogBuilder {
             return Self.gone("object")
         }
         contents.docker = QuotedCommand(verbatim: change.line)
-        if contents.action != nil { contents.action = .docker(change) }
+        if case .changes = change.question, let action = contents.action {
+            // Only a key's request has a subject, and it has already checked the same change.
+            let request = action.plan.flatMap { $0.draft.subject.isEmpty ? nil : $0 }
+            let typed = ChangePlan(
+                change.commands,
+                by: .verbatim(followsDocker: true),
+                in: cluster.snapshot
+            )
+            // The command line sends its own commands, once `agree(to:)` has confirmed them.
+            contents.action = DialogAction(
+                plan: request ?? typed,
+                forecast: ForecastPlan(change.commands),
+                isVerbatim: true
+            ) { _, _ in [] }
+        }
         return contents
     }
 
@@ -189,7 +191,7 @@ extension DialogBuilder {
         if plan.awaitsServices {
             contents.addLine("Press z on the service to watch the rollout.", .dim)
         }
-        contents.action = plan.commands.first.map { .command($0) }
+        contents.action = sending(Array(plan.commands.prefix(1)))
         return contents
     }
 }

@@ -54,8 +54,7 @@ package struct WhatIfQuestion: Sendable {
         for effect in effects {
             switch effect {
             case .forecast(let request, let id): found = (id, .forecast(request))
-            case .rehearse(let rehearsal, let id):
-                if let script = rehearsal.script { found = (id, .rehearsal(script)) }
+            case .rehearse(let rehearsal): found = (rehearsal.id, .rehearsal(rehearsal.script))
             default: break
             }
         }

@@ -257,7 +257,7 @@ extension DialogBuilder {
             title: contents.title
         )
         (contents.action, contents.docker) = (
-            .subcommand(call), command.isEmpty ? "" : call.commandLine
+            DialogAction(running: call), command.isEmpty ? "" : call.commandLine
         )
         return contents
     }

@@ -44,7 +44,7 @@ extension DialogBuilder {
             on: imagePull.nodes,
             &contents
         )
-        contents.action = .storage(.pull(imagePull))
+        contents.action = DialogAction(.pull(imagePull))
         return contents
     }
 
@@ -75,7 +75,7 @@ extension DialogBuilder {
             contents.warn("permanently deletes the data in \(Amount.list(volumes))")
             contents.confirmName = volumes.joined(separator: " ")
         }
-        contents.action = .storage(.prune(plan))
+        contents.action = DialogAction(.prune(plan))
         return contents
     }
 
@@ -103,5 +103,11 @@ extension DialogBuilder {
             let (free, size) = (Amount.bytes(shortage.free), Amount.bytes(shortage.size))
             contents.warn("\(name) has \(free) free, but the image needs about \(size)")
         }
+    }
+}
+
+extension DialogAction {
+    init(_ change: StorageChange) {
+        self.init(forecast: .without(.nothingMoves)) { $0.begin(change, origin: $1.dialog.origin) }
     }
 }

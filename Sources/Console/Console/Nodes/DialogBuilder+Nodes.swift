@@ -43,7 +43,7 @@ extension DialogBuilder {
         )
         contents.isDestructive = true
         contents.confirmName = node.displayName
-        contents.action = .command(.removeNode(node.id, force: force))
+        contents.action = sending([.removeNode(node.id, force: force)])
         if node.manager != nil {
             contents.rejection =
                 "demote the node first: a manager cannot be removed, even with --force"
@@ -118,7 +118,7 @@ extension DialogBuilder {
         } else {
             contents.addLine("The node is the first in zone \(zone).", .dim)
         }
-        contents.action = .command(.addNode(NewNode(hostname: trimmed, role: role, zone: zone)))
+        contents.action = sending([.addNode(NewNode(hostname: trimmed, role: role, zone: zone))])
         return contents
     }
 

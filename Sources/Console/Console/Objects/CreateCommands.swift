@@ -50,7 +50,9 @@ extension DialogBuilder {
         if let rejection = NameRules.rejection(ofDataName: name) {
             contents.rejection = LocalizedText(rejection.message)
         }
-        contents.action = .createFromFile(kind, name: name, path: path)
+        contents.action = DialogAction(forecast: .without(.nothingMoves)) {
+            [.createFromFile(kind, name: name, path: path, $0.record($1))]
+        }
         return contents
     }
 
@@ -66,7 +68,7 @@ extension DialogBuilder {
         if let rejection = NameRules.rejection(ofObjectName: name) {
             contents.rejection = LocalizedText(rejection.message)
         }
-        contents.action = .command(.createNetwork(NetworkSpec(name: name)))
+        contents.action = sending([.createNetwork(NetworkSpec(name: name))])
         return contents
     }
 }

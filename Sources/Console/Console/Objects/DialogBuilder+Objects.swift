@@ -20,7 +20,7 @@ extension DialogBuilder {
         )
         contents.isDestructive = true
         contents.confirmName = name
-        contents.action = Self.removal(of: reference).map { .command($0) }
+        contents.action = Self.removal(of: reference).flatMap { sending([$0]) }
         let users = cluster.usage.users(of: reference).compactMap { store.service($0)?.name }
         if !users.isEmpty { contents.rejection = "in use by \(Amount.list(users))" }
         switch reference {
@@ -68,7 +68,7 @@ extension DialogBuilder {
         guard !cluster.snapshot.source.isEmbedded,
             copy != nil || store.volume(named: name, on: node) == nil
         else { return }
-        contents.action = .storage(
+        contents.action = DialogAction(
             .prune(PrunePlan(removing: name, on: node, cluster.held.nodes[node]))
         )
     }

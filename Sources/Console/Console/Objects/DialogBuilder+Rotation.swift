@@ -1,3 +1,4 @@
+import ClusterSession
 import Basics
 import Cells
 import Localization
@@ -57,8 +58,20 @@ extension DialogBuilder {
             ? store.secret(named: rotation.newName) != nil
             : store.config(named: rotation.newName) != nil
         if isTaken { contents.rejection = "\(word: kind) \(rotation.newName) already exists" }
-        contents.action = .rotateData(rotation)
+        contents.action = action(of: rotation, updating: users)
         return contents
+    }
+
+    private func action(of rotation: DataRotation, updating users: [Service]) -> DialogAction {
+        // Any valid ID shows that the rotation changes the task template.
+        let id = String(repeating: "0", count: 25)
+        let plan = ChangePlan(users.map { rotation.update(of: $0, to: id) }, in: cluster.snapshot)
+        var rotation = rotation
+        rotation.accepted = plan.refusals.map(\.override)
+        return DialogAction(plan: plan, forecast: .script(RotationRun.dryRun(of: rotation))) {
+            [rotation] in
+            [.rotateData(rotation, $0.record($1, hasSteps: true))]
+        }
     }
 
     private func offer(

@@ -52,7 +52,10 @@ extension DialogBuilder {
                 .dim
             )
         }
-        contents.action = .rebalance(plan)
+        let script = OperationDryRun { _ in Rebalance(plan) }
+        contents.action = DialogAction(forecast: .script(script)) {
+            $0.beginRebalance(plan, origin: $1.dialog.origin)
+        }
         return contents
     }
 

@@ -44,7 +44,8 @@ struct RollbackChecklist: Hashable, Sendable {
         contents.lines = table.lines
         contents.addLine("\(selected.count) of \(choices.count) selected. Space: select · ↑↓: move")
         if !selected.isEmpty {
-            contents.action = .ask(selected.map { .rollback($0.service, to: $0.release) })
+            let changes = selected.map { Change.rollback($0.service, to: $0.release) }
+            contents.action = DialogAction { $0.ask(changes, origin: $1.dialog.origin) }
         }
         return contents
     }

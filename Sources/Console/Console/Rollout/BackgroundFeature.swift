@@ -157,7 +157,10 @@ extension DialogBuilder {
                 "The availability of node \(node.displayName) returns to \(availability)."
             )
         }
-        contents.action = .cleanup(node)
+        contents.action = DialogAction(
+            plan: node.map { ChangePlan(using: [.availability($0)], in: cluster.snapshot) },
+            forecast: .script(OperationDryRun { MarkerCleanup(node, in: $0) })
+        ) { model, _ in model.beginCleanup(of: node) }
         if cleanup.isEmpty { contents.rejection = "there are no leftover temporary changes" }
         return contents
     }

@@ -90,12 +90,28 @@ extension DialogBuilder {
             let names = Amount.list(options.accepted.filter { $0.kind == .data }.compactMap(\.name))
             contents.warn("A safe drain does not move the volumes of \(names).")
         }
-        contents.action = .safeDrain(node.id, options)
+        contents.action = action(draining: node.id, options)
         if node.spec.availability == .drain {
             contents.rejection =
                 "the node's availability is already \(NodeAvailability.drain.rawValue)"
         }
         return contents
+    }
+
+    private func action(draining node: NodeID, _ options: SafeDrain.Options) -> DialogAction {
+        let plan = ChangePlan(using: [.node(node)], in: cluster.snapshot)
+        var options = options
+        options.accepted += plan.refusals.map(\.override)
+        // The dialog itself asks the user to accept the risks to data.
+        let script = SafeDrain.dryRun(
+            of: node,
+            parallelism: options.parallelism,
+            accepting: [.data, .operation],
+            stopsBoundServices: options.stopsBoundServices
+        )
+        return DialogAction(plan: plan, forecast: .script(script)) { [options] in
+            $0.beginSafeDrain(node, options, origin: $1.dialog.origin)
+        }
     }
 
     /// Names the services that any drain takes down, because they can run on no other node.

@@ -69,7 +69,7 @@ extension DialogBuilder {
         }
         contents.use(plan(.unresolvedImage(input), of: service))
         if input == old {
-            contents.dependsOnRegistry = true
+            contents.action?.forecast = .without(.registry)
             contents.addLine("The current digest of \(input) is resolved from the registry.")
             let isPinned = service.spec.task.container.image.contains("@")
             contents.addLine(
@@ -109,7 +109,7 @@ extension DialogBuilder {
         }
         let changes = cluster.differences(
             from: service.spec.withoutMarker,
-            to: (contents.plan?.commands.first?.spec ?? service.spec).withoutMarker
+            to: (contents.action?.plan?.commands.first?.spec ?? service.spec).withoutMarker
         )
         guard !changes.isEmpty else {
             contents.addLine("The environment is unchanged.", .dim)
@@ -144,7 +144,7 @@ extension DialogBuilder {
         )
         contents.isDestructive = true
         contents.confirmName = service.name
-        contents.action = .command(.removeService(service.id))
+        contents.action = sending([.removeService(service.id)])
         let reading = ReplicaCounts(of: service, in: store)
         let count = Amount.count(reading.tally.live, "task")
         contents.addLine(
@@ -183,7 +183,7 @@ extension DialogBuilder {
     ) {
         if service.spec.mode.isJob { return reportNextRun(of: service, &contents) }
         let count = ReplicaCounts(of: service, in: store).slots
-        let spec = contents.plan?.commands.first?.spec ?? service.spec
+        let spec = contents.action?.plan?.commands.first?.spec ?? service.spec
         let config = config ?? spec.withoutMarker.update ?? .standard
         contents.addLine("\(Amount.count(count, "task")): \(config.arguments)")
         if isRollback, [.updating, .paused].contains(service.updateStatus?.state) {

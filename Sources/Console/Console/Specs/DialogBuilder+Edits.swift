@@ -40,7 +40,14 @@ extension DialogBuilder {
                 contents.warn("an update is in progress and will restart with the new spec")
             }
         }
-        contents.action = .changeSpec(reference, version: version, edit)
+        let command = edit.command(for: reference, version: version, in: store)
+        contents.action = DialogAction(
+            plan: command.map {
+                ChangePlan([$0], by: .verbatim(followsDocker: false), in: cluster.snapshot)
+            },
+            forecast: command.map { ForecastPlan([$0]) } ?? .without(.unreadable),
+            isVerbatim: true
+        ) { [.changeSpec(reference, version: version, edit, $0.record($1))] }
         return contents
     }
 }

@@ -15,7 +15,9 @@ extension DialogBuilder {
             verb: "Deploy"
         )
         contents.addLine("The plan behind this dialog is applied one service at a time.")
-        contents.action = .deployStack(operation)
+        contents.action = DialogAction(forecast: .deployment(operation)) { model, _ in
+            model.beginDeployment(operation)
+        }
         return contents
     }
 
@@ -48,7 +50,13 @@ extension DialogBuilder {
             }
         }
         for warning in plan.warnings + plan.steps.kept.sentences { contents.warn(warning) }
-        contents.action = .rollBackStack(plan.rollback)
+        let rollback = plan.rollback
+        contents.action = DialogAction(forecast: .script(rollback.dryRun())) {
+            model,
+            confirmation in
+            model.stacks.markUndone(rollback.stack)
+            return [.rollBackStack(rollback, model.record(confirmation, hasSteps: true))]
+        }
         if !request.allAtOnce, request.target != .beforeUnfinished,
             isJoin || !plan.steps.releases.isEmpty
         {
@@ -71,7 +79,13 @@ extension DialogBuilder {
         )
         contents.isDestructive = true
         contents.confirmName = name
-        contents.action = .removeStack(name)
+        let removals = store.services(of: .stack(name)).map { ClusterCommand.removeService($0.id) }
+        contents.action = DialogAction(
+            plan: ChangePlan(removals, in: cluster.snapshot),
+            forecast: ForecastPlan(removals)
+        ) {
+            [.removeStack(name: name, $0.record($1, hasSteps: true))]
+        }
         for line in text.lines { contents.addLine(line) }
         for line in text.kept { contents.warn(line) }
         contents.addLine("Volumes are kept.", .dim)

@@ -14,7 +14,7 @@ extension DialogBuilder {
         for line in lines { if isRisky { contents.warn(line) } else { contents.addLine(line) } }
         if lines.isEmpty { contents.addLine("Runs \(call.commandLine.text)") }
         contents.needsAcceptance = isRisky
-        contents.action = .subcommand(call)
+        contents.action = DialogAction(running: call)
         return contents
     }
 
@@ -30,7 +30,7 @@ extension DialogBuilder {
         contents.dangers = output.filter { $0.spans.first?.role == .warn }
         contents.lines = output.filter { $0.spans.first?.role != .warn && !$0.isEmpty }
         contents.suggestions = [LocalizedText(named: question.text)]
-        contents.action = .answer(id, input)
+        contents.action = DialogAction { model, _ in model.send(.answer(input), to: id) }
         switch question.kind {
         case .confirmation: break
         case .deletion(let name):
@@ -74,7 +74,7 @@ extension DialogBuilder {
             title: contents.title
         )
         call.needsConfirmation = true
-        contents.action = .subcommand(call)
+        contents.action = DialogAction(running: call)
         contents.docker = call.commandLine
         return contents
     }
@@ -123,7 +123,7 @@ extension DialogBuilder {
             ["volume", "move", "--to=\(store.argument(for: target.id))"] + from + ["--", volume],
             title: contents.title
         )
-        (contents.action, contents.docker) = (.subcommand(call), call.commandLine)
+        (contents.action, contents.docker) = (DialogAction(running: call), call.commandLine)
         return contents
     }
 }

@@ -19,7 +19,7 @@ extension DialogBuilder {
             "New nodes need the new token to join as a \(word: role.rawValue)."
         )
         contents.addLine("Nodes that have already joined are not affected.", .dim)
-        contents.action = .command(.rotateJoinToken(role))
+        contents.action = sending([.rotateJoinToken(role)])
         return contents
     }
 
@@ -33,7 +33,7 @@ extension DialogBuilder {
         if !store.cluster.spec.locksManagers {
             contents.rejection = "autolock is disabled; enable it first with :lock on"
         }
-        contents.action = .command(.rotateUnlockKey)
+        contents.action = sending([.rotateUnlockKey])
         return contents
     }
 
@@ -57,7 +57,7 @@ extension DialogBuilder {
             contents.rejection =
                 isOn ? "autolock is already enabled" : "autolock is already disabled"
         }
-        contents.action = .command(store.cluster.settingAutolock(isOn))
+        contents.action = sending([store.cluster.settingAutolock(isOn)])
         return contents
     }
 
@@ -69,7 +69,7 @@ extension DialogBuilder {
         )
         contents.addLine("If the key is correct, the manager rejoins the quorum.")
         if node.manager == nil { contents.rejection = "the node is not a manager" }
-        contents.action = .command(.unlockSwarm(node.id, key: key))
+        contents.action = sending([.unlockSwarm(node.id, key: key)])
         return contents
     }
 
@@ -91,7 +91,7 @@ extension DialogBuilder {
                 .dim
             )
         }
-        contents.action = .command(.leaveSwarm(node.id, force: isManager))
+        contents.action = sending([.leaveSwarm(node.id, force: isManager)])
         return contents
     }
 
@@ -111,7 +111,7 @@ extension DialogBuilder {
         if cluster.snapshot.managers.hasQuorum {
             contents.warn("the swarm still has a quorum, so this is not necessary")
         }
-        contents.action = .command(.forceNewCluster(node.id))
+        contents.action = sending([.forceNewCluster(node.id)])
         return contents
     }
 }

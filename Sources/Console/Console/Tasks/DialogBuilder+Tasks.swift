@@ -17,7 +17,7 @@ extension DialogBuilder {
             docker: removal.noting("on \(node)"),
             verb: "Kill"
         )
-        contents.action = .command(.removeContainer(id))
+        contents.action = sending([.removeContainer(id)])
         guard task.isLive, task.state >= .starting else {
             contents.rejection = "the task has no running container (state: \(task.state.word))"
             return contents

@@ -86,7 +86,10 @@ struct FireDrillTests {
     @Test func `a maintenance accepts the outage that its dialog has announced`() throws {
         var live = try weakCluster()
         live.command("maintenance node5")
-        guard case .subcommand(let call)? = live.driver.dialog?.contents.action else {
+        var model = live.driver.model
+        guard
+            case .runSubcommand(let call, _)? = model.accept(try #require(live.driver.dialog)).last
+        else {
             Issue.record("the dialog starts no maintenance")
             return
         }

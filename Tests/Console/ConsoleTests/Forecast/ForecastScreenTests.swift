@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import ClusterSession
@@ -102,12 +103,11 @@ struct ForecastScreenTests {
         #expect(driver.details.contains("$ docker node update --availability drain node4"))
         driver.type("<tab>")
         #expect(driver.dialog?.focus == .alternative)
-        let rehearsals = driver.takeEffects().compactMap { effect -> DryRun? in
-            guard case .rehearse(let rehearsal, _) = effect else { return nil }
-            return rehearsal
-        }
+        #expect(driver.takeEffects().count { if case .rehearse = $0 { true } else { false } } == 1)
         #expect(
-            rehearsals == [.safeDrain(demo.shop.nodes[3], parallelism: 1, stopsBoundServices: true)]
+            driver.model.forecasts.dialog?.changes == [
+                .safeDrain(demo.shop.nodes[3], parallelism: 1, stopsBoundServices: true)
+            ]
         )
         #expect(driver.details.contains("$ docker node update --availability pause node4"))
         #expect(!driver.text.contains("--availability drain"))
@@ -201,7 +201,7 @@ struct ForecastScreenTests {
         let line = StackPlanText.Line(.added, LocalizedText(named: "service shop_new"))
         driver.send(.stackPlan(plan, .success(StackPlanText(lines: [line]))))
         driver.type("<enter>")
-        #expect(driver.takeEffects() == [.rehearse(.deployment(plan), ForecastID(number: 1))])
+        #expect(driver.takeEffects() == [.rehearseDeployment(plan, ForecastID(number: 1))])
         driver.type("<esc>")
         let web = ForecastDemo().shop.web
         let edit = SpecEdit(
@@ -249,10 +249,12 @@ struct ForecastScreenTests {
         driver.command("whatif rm node node1")
         #expect(driver.text.contains("demote the node first: a manager cannot be removed"))
         driver.command("whatif safe-drain node4")
-        guard case .rehearse(.safeDrain(_, 1, false), let id)? = driver.takeEffects().last else {
+        guard case .rehearse(let rehearsal)? = driver.takeEffects().last else {
             Issue.record("no rehearsal")
             return
         }
+        #expect(rehearsal.script is OperationDryRun<SafeDrain>)
+        let id = rehearsal.id
         var forecast = demo.drain(.rehearsal)
         forecast.obstacles = [Obstacle("no suitable node", service: "shop_db")]
         driver.send(.forecast(id, .success(forecast)))

@@ -169,8 +169,8 @@ struct LiveCluster {
                     : Forecaster.forecast(request, in: world, at: world.now, basis: .exact)
                 forecastCount += 1
                 driver.send(.forecast(id, .success(forecast)))
-            case .rehearse(let dryRun, let id):
-                guard let script = dryRun.script else { break }
+            case .rehearse(let rehearsal):
+                let (script, id) = (rehearsal.script, rehearsal.id)
                 let forecast =
                     isAttached
                     ? MirroredWorld.play(script, of: snapshot) { false }

@@ -94,8 +94,8 @@ struct RebalanceScreenTests {
         var driver = ConsoleDriver(builder)
         driver.command("whatif rebalance")
         let asked = driver.takeEffects().contains {
-            if case .rehearse(.rebalance, _) = $0 { return true }
-            return false
+            guard case .rehearse(let rehearsal) = $0 else { return false }
+            return rehearsal.script is OperationDryRun<Rebalance>
         }
         #expect(asked)
         #expect(driver.text.contains("what if: Rebalance"))

@@ -1,3 +1,5 @@
+import Cells
+import Reports
 import Basics
 import ClusterSession
 import Forecasting
@@ -13,13 +15,18 @@ import Testing
 struct RehearsalTests {
     private typealias Stage = SafeDrainTests.Stage
 
-    private func play(_ rehearsal: DryRun, _ stage: Stage) throws -> Forecast {
-        Forecaster.play(
-            try #require(rehearsal.script),
-            in: stage.world,
-            at: stage.world.now,
-            basis: .rehearsal
-        )
+    /// Runs the forecast of a change's dialog.
+    private func play(_ change: Change, _ stage: Stage) throws -> Forecast {
+        let snapshot = ClusterSnapshot(of: stage.store, now: stage.world.now)
+        let cluster = ClusterState(snapshot, receivedAt: snapshot.epoch)
+        let dialog = Dialog([change], input: nil, origin: "", cluster: cluster)
+        var script: (any ForecastScript)?
+        if case .script(let found)? = dialog.forecastPlan(in: cluster) { script = found }
+        return play(script: try #require(script), stage)
+    }
+
+    private func play(script: any ForecastScript, _ stage: Stage) -> Forecast {
+        Forecaster.play(script, in: stage.world, at: stage.world.now, basis: .rehearsal)
     }
 
     @Test func `a safe drain's forecast loses no replica and matches the real drain`()
@@ -84,7 +91,8 @@ struct RehearsalTests {
     @Test func `a forecast for a missing node ends with an empty result`() throws {
         var random = SeededGenerator(seed: 8)
         let stage = try Stage()
-        let forecast = try play(.safeDrain(NodeID(using: &random), parallelism: 1), stage)
+        let script = SafeDrain.dryRun(of: NodeID(using: &random), parallelism: 1, accepting: [])
+        let forecast = play(script: script, stage)
         #expect(forecast.isSettled && forecast.services == [] && forecast.replicas == [])
     }
 
@@ -101,13 +109,13 @@ struct RehearsalTests {
         }
         try stage.create("other", replicas: 2)
         let rotation = DataRotation(kind: .config, name: "site", newName: "site-v2", path: "/x")
-        let forecast = try play(.rotation(rotation), stage)
+        let forecast = try play(.rotateData(rotation), stage)
         #expect(forecast.rejections == [])
         #expect(forecast.services.map(\.name) == ["api", "web"])
         #expect(forecast.services.map(\.update) == [.completed, .completed])
         #expect(forecast.replicas.count == 4)
         #expect(stage.store.config(named: "site-v2") == nil)
         let again = DataRotation(kind: .config, name: "site", newName: "site", path: "/x")
-        #expect(try play(.rotation(again), stage).rejections.count == 1)
+        #expect(try play(.rotateData(again), stage).rejections.count == 1)
     }
 }
