@@ -234,6 +234,8 @@ struct DialogContent: Sendable {
     var title: LocalizedText
     /// Warnings, which are shown first.
     var dangers: [Line] = []
+    /// The risks that the change's subcommand checks, given the forecast once it has arrived.
+    var risks: @Sendable (Forecast?) -> [Risk] = { _ in [] }
     /// The node that a service waits for after a drain, by the service's name.
     var awaitedNodes: [String: String] = [:]
     /// Commands that avoid a risk, which are shown below the risks.

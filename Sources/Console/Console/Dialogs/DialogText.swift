@@ -28,6 +28,10 @@ struct DialogText {
         // The forecast can find a risk that the plan has too.
         let predicted = (forecast?.entry.warnings ?? []).map { DialogContent.warning($0.text) }
         contents?.dangers.removeAll { $0.spans.last.map(predicted.contains) == true }
+        for risk in contents?.risks(forecast?.entry.forecast) ?? []
+        where forecast?.entry.warns(of: risk) != true {
+            contents?.warn(risk.text, isWorst: risk.kind == .data)
+        }
         let summary = forecast.map { DialogSummary($0, contents: contents) }
         let warnings = dialog.showsDetails ? forecast?.warningLines : summary?.risks
         var risks = warnings ?? []

@@ -27,6 +27,14 @@ struct ForecastEntry: Sendable {
 
     var warnings: [Risk] { risks.filter(\.needsWarning) }
 
+    /// Whether one of the ``warnings`` reports the same risk, possibly with more detail.
+    func warns(of risk: Risk) -> Bool {
+        // The warning about an obstacle names its service only in the text.
+        (warnings + (forecast?.obstacles ?? []).map { Risk($0) }).contains {
+            $0.cause == risk.cause && $0.service == risk.service
+        }
+    }
+
     mutating func show(_ forecast: Forecast, of cluster: ClusterState?) {
         self.forecast = forecast
         guard let cluster else { return }

@@ -79,17 +79,18 @@ extension DialogBuilder {
         var options = SafeDrain.Options(for: node, parallelism: parallelism)
         options.asksUser = true
         options.stopsBoundServices = stopsBoundServices
-        for service in servicesWithData(on: node)
-        where contents.awaitedNodes[service.name] == nil
-            && !options.accepted.accepts(.data, service: service.name, node: node.displayName)
-        {
-            options.accepted.append(RiskAcceptance(.data, name: service.name))
-            contents.needsAcceptance = true
+        // A service that waits for the node has its own warning, and keeps its data.
+        contents.risks = { [cluster, awaited = contents.awaitedNodes] forecast in
+            Risk.all(
+                draining: node,
+                in: cluster.snapshot,
+                forecast: forecast,
+                inventories: cluster.inventories
+            )
+            .filter { awaited[$0.service ?? ""] == nil }
         }
-        if contents.needsAcceptance {
-            let names = Amount.list(options.accepted.filter { $0.kind == .data }.compactMap(\.name))
-            contents.warn("A safe drain does not move the volumes of \(names).")
-        }
+        options.accepted = contents.risks(nil).filter { $0.kind == .data }.map { $0.acceptance() }
+        contents.needsAcceptance = !options.accepted.isEmpty
         contents.action = action(draining: node.id, options)
         if node.spec.availability == .drain {
             contents.rejection =

@@ -20,11 +20,13 @@ extension Risk {
         SafeDrain.dryRun(of: node.id, parallelism: parallelism, accepting: RiskKind.allCases)
     }
 
-    /// Returns the risks of a safe drain, given the forecast of ``dryRun(draining:parallelism:)``.
+    /// Returns the risks of a safe drain, for its dialog and its subcommand.
+    ///
+    /// Without the forecast of the drain, these are the risks that the cluster's state shows.
     package static func all(
         draining node: Node,
         in snapshot: ClusterSnapshot,
-        forecast: Forecast,
+        forecast: Forecast?,
         inventories: NodeInventories = [:]
     ) -> [Risk] {
         let store = snapshot.store
@@ -34,12 +36,12 @@ extension Risk {
             MoveObstacle(pausing: service).map { Obstacle($0, of: service.name) }
         }
         var risks = runs(on: node, in: snapshot)
-        risks += forecast.rejections.uniqued().map {
+        risks += (forecast?.rejections ?? []).uniqued().map {
             Risk(.rejected, "rejected by the cluster: \($0)")
         }
-        let blocking = (forecast.obstacles + paused).uniqued().map { Risk($0) }
+        let blocking = ((forecast?.obstacles ?? []) + paused).uniqued().map { Risk($0) }
         risks += blocking.filter { new in !risks.contains { $0.text == new.text } }
-        let reduced = Set(forecast.services.filter { $0.lowest < $0.before }.map(\.service))
+        let reduced = Set(forecast?.services.filter { $0.lowest < $0.before }.map(\.service) ?? [])
         for service in services {
             risks += [data(of: service, on: node, inventories, in: store)].compactMap(\.self)
             let data = DataUse(of: service, on: node.id, in: store)
@@ -100,10 +102,13 @@ extension Risk {
             .localVolumes
         guard !volumes.isEmpty else { return nil }
         let names = Amount.list(volumes)
-        let message = volumes.count == 1 ? "volume \(names) stays" : "volumes \(names) stay"
+        let text: LocalizedText =
+            volumes.count == 1
+            ? "\(service.name): volume \(names) stays behind on \(node.displayName)"
+            : "\(service.name): volumes \(names) stay behind on \(node.displayName)"
         return Risk(
             .data,
-            LocalizedText(named: "\(service.name): \(message) behind on \(node.displayName)"),
+            text,
             service: service.name,
             fixes: [volumeMove(of: service, on: node.id, in: store)].compactMap(\.self)
         )
@@ -136,11 +141,9 @@ extension Risk {
     package static func quorum(without node: Node, _ managers: ManagersSummary) -> [Risk] {
         guard node.manager?.reachability == .reachable, managers.hasQuorum, managers.tolerance == 0
         else { return [] }
-        let message =
-            "the swarm loses its quorum without manager \(node.displayName): "
-            + "\(managers.reachable - 1) of \(managers.total) managers would remain, "
-            + "\(managers.quorum) required"
-        return [Risk(.quorum, LocalizedText(named: message))]
+        let text: LocalizedText =
+            "the swarm loses its quorum without manager \(node.displayName): \(managers.reachable - 1) of \(managers.total) managers would remain, \(managers.quorum) required"
+        return [Risk(.quorum, text)]
     }
 
     private static func downtime(of service: Service, _ data: DataUse) -> LocalizedText {

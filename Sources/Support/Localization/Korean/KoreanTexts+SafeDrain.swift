@@ -82,6 +82,12 @@ extension KoreanTexts {
             %@: 각 태스크를 중지한 뒤 대체 태스크를 시작합니다. 이유: %@
         %@ will be down until its replacement starts, because %@
             %@: 대체 태스크가 시작될 때까지 중단됩니다. 이유: %@
+        %@: volume %@ stays behind on %@
+            %@: 볼륨 %@{이} %@에 남습니다
+        %@: volumes %@ stay behind on %@
+            %@: 볼륨 %@{이} %@에 남습니다
+        the swarm loses its quorum without manager %@: %@ of %@ managers would remain, %@ required
+            매니저 %@ 없이는 쿼럼을 잃습니다: 남는 매니저 %@/%@, 필요한 수 %@
         it writes to %@
             %@에 데이터를 씁니다
         its label %@ forbids overlapping tasks

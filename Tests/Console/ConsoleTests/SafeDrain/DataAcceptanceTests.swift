@@ -1,3 +1,5 @@
+import Cells
+import Basics
 import ClusterSession
 import SwarmModel
 import Testing
@@ -28,5 +30,30 @@ struct DataAcceptanceTests {
         #expect(driver.takeCommands() == [])
         driver.type("<tab><enter>")
         #expect(driver.takeCommands().count == 1)
+    }
+
+    @Test func `the dialog reports each risk of the subcommand once`() throws {
+        var live = try LiveCluster(workers: 1)
+        try live.create("files", replicas: 4) {
+            var mount = Mount(source: "share", target: "/data")
+            mount.volumeDriver = DriverSpec(options: ["type": "nfs", "device": ":/srv"])
+            $0.task.container.mounts = [mount]
+        }
+        try live.create("db", replicas: 2) {
+            $0.task.container.mounts = [Mount(source: "data", target: "/data")]
+        }
+        live.run(.seconds(20))
+        live.command("safe-drain node1")
+        live.run(.seconds(1))
+        let dialog = try #require(live.driver.dialog)
+        let lines = DialogText(dialog, in: live.driver.model, width: 200).lines(rows: 30).map(
+            \.text.string
+        )
+        for risk in [
+            "db: volume data stays", "files: each task stops before its replacement starts",
+            "the swarm loses its quorum without manager node1: 0 of 1 managers would remain",
+        ] {
+            #expect(lines.count { $0.contains(risk) } == 1, "\(risk) in \(lines)")
+        }
     }
 }
