@@ -41,6 +41,11 @@ extension DialogBuilder {
                 "No task tests the new file in the services that are scaled to 0: \(Amount.list(idle))"
             )
         }
+        if let stack = rotation.uploadingStack(in: store) {
+            contents.suggestions.append(
+                "docker stack deploy of \(stack) fails if this \(word: kind)'s source file has the new content. To deploy that content, set name: \(rotation.newName) for the \(word: kind) in the stack file."
+            )
+        }
         let jobs = rotation.skippedJobs(in: store)
         if !jobs.isEmpty { offer(jobs, in: rotation, &contents) }
         if users.isEmpty, jobs.isEmpty {
@@ -94,6 +99,17 @@ extension DialogBuilder {
 }
 
 extension DataRotation {
+    /// Returns the stack whose deployments send the old object's data again.
+    ///
+    /// Swarm rejects such an update if the data has changed. An external object has no stack label,
+    /// and a secret from a driver has no data.
+    ///
+    /// - Source: docker/cli `cli/command/stack/swarm/deploy_composefile.go`: `createSecrets` and `createConfigs`.
+    fileprivate func uploadingStack(in store: Store) -> String? {
+        guard kind == .secret else { return store.config(named: name)?.stack }
+        return store.secret(named: name).flatMap { $0.spec.driver == nil ? $0.stack : nil }
+    }
+
     /// Returns the Docker command that creates the new object.
     func dockerCreation(in store: Store) -> QuotedCommand {
         var flags: [QuotedCommand] = labels(in: store).sorted { $0.key < $1.key }.map {

@@ -24,6 +24,8 @@ extension KoreanTexts {
             %@ %@ 중지
         Signal %@ %@
             %@ %@에 시그널 보내기
+        docker stack deploy of %@ fails if this %@'s source file has the new content. To deploy that content, set name: %@ for the %@ in the stack file.
+            스택 %@의 docker stack deploy는 이 %@의 원본 파일에 새 내용이 있으면 실패합니다. 새 내용을 배포하려면 스택 파일에서 name: %@ 줄을 이 %@ 항목에 설정하세요.
         Rotate %@ %@
             %@ %@ 교체
         in use by %@

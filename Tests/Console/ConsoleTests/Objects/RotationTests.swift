@@ -124,4 +124,27 @@ struct RotationTests {
         #expect(try run(rerun).outcome == .done)
         #expect(configs == ["site-v2", "site-v2", "site-v2", "site-v2"])
     }
+
+    @Test(arguments: [FileObjectKind.config, .secret], [true, false])
+    mutating func `the dialog warns of a failing deployment only for a stack's own object`(
+        kind: FileObjectKind,
+        isOwn: Bool
+    ) throws {
+        try live.perform(
+            kind.creation(
+                of: "shop_tls",
+                data: [1],
+                labels: isOwn ? [StackLabel.namespace: "shop"] : [:]
+            )
+        )
+        live.command("rotate \(kind.rawValue) shop_tls /x")
+        let advice = try #require(live.driver.dialog).contents.suggestions.map(\.english)
+        #expect(advice.count == (isOwn ? 1 : 0))
+        #expect(
+            advice.allSatisfy {
+                $0.hasPrefix("docker stack deploy of shop fails if")
+                    && $0.contains("set name: shop_tls-v2 ")
+            }
+        )
+    }
 }
