@@ -38,7 +38,10 @@ package enum Program {
         }
         let typed = TypedCommand(arguments)
         do {
-            try await run(Skep.asyncParseAsRoot(ExecCommand.separated(typed.arguments)))
+            let words = ExecCommand.separated(typed.arguments)
+            let command = try await Skep.asyncParseAsRoot(words)
+            try NodeOption.check(words, of: command)
+            try await run(command)
         } catch {
             if let completion = NameCompletion.requested.withLock({ $0 }) {
                 // ArgumentParser's own script for zsh drops the last line, which is in the message.

@@ -53,7 +53,9 @@ struct HostingConsole: Sendable {
     /// Runs the subcommand, and returns its exit code.
     fileprivate func run(_ arguments: [String]) async -> Int32 {
         do {
-            var parsed = try Skep.parseAsRoot(TypedCommand(arguments).arguments)
+            let words = TypedCommand(arguments).arguments
+            var parsed = try Skep.parseAsRoot(words)
+            try NodeOption.check(words, of: parsed)
             guard let command = parsed as? any ScriptCommand else {
                 // These are the requests for help, which throw their text.
                 try parsed.run()

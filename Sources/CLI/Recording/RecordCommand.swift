@@ -66,6 +66,7 @@ struct RecordCommand: AsyncParsableCommand {
 
     func run() async throws {
         let command = try Skep.parseAsRoot(arguments)
+        try NodeOption.check(arguments, of: command)
         let recorder = try RunRecorder(
             file: file,
             cast: cast,

@@ -105,4 +105,27 @@ struct NodeOption: ParsableArguments {
         )
     )
     var name: String?
+
+    /// Rejects `--node` unless the help of the parsed command lists it.
+    static func check(_ arguments: [String], of command: any ParsableCommand) throws {
+        let options = arguments.prefix { $0 != "--" }
+        guard options.contains(where: { $0 == "--node" || $0.hasPrefix("--node=") }),
+            let path = path(to: type(of: command), from: Skep.self)
+        else { return }
+        let reference = try CommandReference().withDescendants.first { $0.path == path }
+        let flags = reference?.optionGroups.flatMap(\.options).flatMap(\.flags) ?? []
+        if flags.contains("--node") { return }
+        let name = path.joined(separator: " ")
+        throw ValidationError("--node does not apply to \(name). See `\(name) --help`.")
+    }
+
+    /// Returns `nil` for the parser's own help command.
+    private static func path(
+        to command: any ParsableCommand.Type,
+        from root: any ParsableCommand.Type
+    ) -> [String]? {
+        if root == command { return [root._commandName] }
+        let rest = root.configuration.subcommands.compactMap { path(to: command, from: $0) }.first
+        return rest.map { [root._commandName] + $0 }
+    }
 }

@@ -108,4 +108,22 @@ struct CommonFormTests {
             )
         }
     }
+
+    @Test(arguments: [
+        ("status --node a", false), ("--node=a services", false),
+        ("rollout undo web --node a", false),
+        ("attach --node a", false), ("local down --node a", false), ("theme list --node a", false),
+        ("--node a", true), ("demo --node a", true), ("serve --node a", true),
+        ("local --node a", true),
+        ("learn --node a", true), ("prune --node a", true),
+        ("volume backup data -o f --node a", true),
+        ("volume restore data f --node a", true), ("exec web -- ls --node a", true),
+        ("status --node a --help", true),
+    ])
+    func `only a command that uses --node accepts it`(line: String, isAccepted: Bool) throws {
+        let words = CommandArguments.split(line)
+        let command = try Skep.parseAsRoot(words)
+        if isAccepted { return try NodeOption.check(words, of: command) }
+        #expect(throws: ValidationError.self) { try NodeOption.check(words, of: command) }
+    }
 }
