@@ -43,7 +43,7 @@ struct StackExportCommand: ScriptCommand {
             let name =
                 (try? NameResolver(changing: snapshot, progress).stack(self.name)) ?? self.name
             let services = store.services.filter { $0.stack == name }
-            guard !services.isEmpty else { throw CLIError("no such stack: \(name)") }
+            guard !services.isEmpty else { throw CLIError(noSuch: "stack", name) }
             let approved = services.map { service in
                 var copy = service
                 copy.spec =

@@ -96,7 +96,7 @@ struct UndoArguments: ParsableArguments {
         if hasHistory, store.service(named: name) == nil { return nil }
         if let service = try? ServiceSelection(in: store, progress).one(name) { return service }
         if store.services.contains(where: { $0.stack == name }) { return nil }
-        throw CLIError("no such service or stack: \(name)")
+        throw CLIError(noSuch: "service or stack", name)
     }
 }
 

@@ -35,7 +35,7 @@ struct ServiceSelection {
         if let service = service(word) { return [service] }
         let members = store.services.filter { $0.stack == word }
         guard members.isEmpty else { return members }
-        throw CLIError("no such service or stack: \(word)")
+        throw CLIError(noSuch: "service or stack", word)
     }
 
     func subject(_ word: String) throws(CLIError) -> ObjectReference {
@@ -48,7 +48,7 @@ struct ServiceSelection {
     /// - Throws: Docker's error message if there is no match.
     func one(_ word: String) throws(CLIError) -> Service {
         guard let service = service(word) else {
-            throw CLIError("no such service: \(word)")
+            throw CLIError(noSuch: "service", word)
         }
         return service
     }

@@ -94,7 +94,7 @@ struct StackNames: ParsableArguments {
         var found: [Service] = []
         for name in names.uniqued() {
             let members = store.services(of: .stack(name))
-            if members.isEmpty { throw CLIError("no such stack: \(name)") }
+            if members.isEmpty { throw CLIError(noSuch: "stack", name) }
             found += members
         }
         return found

@@ -73,7 +73,8 @@ struct HostingConsole: Sendable {
             if Task.isCancelled { return SkepExitCode.interrupted.rawValue }
             let code = Skep.exitCode(for: error)
             let message = Skep.message(for: error)
-            if code == .validationFailure || error is PromptError || message.hasPrefix("no such ") {
+            let isUnknownName = (error as? CLIError)?.isUnknownName == true
+            if code == .validationFailure || error is PromptError || isUnknownName {
                 let hint = TypedCommand(arguments).unknownCommand?.message ?? message
                 channel.report(.rejected(SafeText(sanitizing: hint.replacing("\n", with: " "))))
             } else if !message.isEmpty {

@@ -64,7 +64,9 @@ struct NetworkCheckCommand: ScriptCommand {
                     })
                 else {
                     throw CLIError(
-                        "no such overlay network: \(network). Run docker network ls to list the networks."
+                        noSuch: "overlay network",
+                        network,
+                        advice: "Run docker network ls to list the networks."
                     )
                 }
                 call.network = found.id

@@ -89,10 +89,11 @@ struct OperationSelection: ParsableArguments {
                 try snapshot.requireAccess(to: ["config"])
                 let names = claims.map(\.name).joined(separator: ", ")
                 throw CLIError(
-                    "no such operation: \(name). "
-                        + (claims.isEmpty
-                            ? "The swarm has no unfinished operations."
-                            : "The operations are \(names).")
+                    noSuch: "operation",
+                    name,
+                    advice: claims.isEmpty
+                        ? "The swarm has no unfinished operations."
+                        : "The operations are \(names)."
                 )
             }
             if change.isDryRun {

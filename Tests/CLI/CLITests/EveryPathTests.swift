@@ -188,6 +188,23 @@ import UncheckedWrites
         await session.close()
     }
 
+    @Test(arguments: [
+        "rollback typo", "stack stop typo", "wait typo", "operations cancel typo",
+        "wait s --node a",
+    ])
+    func `a mistyped argument is a hint in the console`(line: String) async throws {
+        let session = try await cluster(with: .unpinnedVolume)
+        let hints = Mutex(0)
+        let channel = SubcommandChannel { if case .rejected = $0 { hints.withLock { $0 += 1 } } }
+        let call = SubcommandCall(CommandArguments.split(line), title: "")
+        _ = await SystemEnvironment(session: session, screen: nil, theme: "").runSubcommand(
+            call,
+            on: channel
+        )
+        #expect(hints.withLock { $0 } == 1)
+        await session.close()
+    }
+
     /// The arguments of every command that changes a cluster.
     ///
     /// `SIDE` is a node without the service's tasks, because a drain makes Swarm itself create new ones.

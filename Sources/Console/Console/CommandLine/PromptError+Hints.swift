@@ -9,10 +9,12 @@ extension PromptError {
             self.init("skep \(word) runs only in a shell; :suspend returns to yours")
         } else if let meant = Self.suggestion(for: word) {
             self.init("unknown command \(word); did you mean :\(meant)?")
+            unknownCommand = word
         } else {
             self.init(
                 "unknown command \(word); search with :help WORD, or press ^a for all commands"
             )
+            unknownCommand = word
         }
     }
 
@@ -26,6 +28,7 @@ extension PromptError {
             return nil
         }
         self.init("unknown command \(phrase); did you mean :\(term.name)?")
+        unknownCommand = phrase
     }
 
     private static func suggestion(for word: String) -> String? {

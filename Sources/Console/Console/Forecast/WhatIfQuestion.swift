@@ -99,8 +99,8 @@ package struct WhatIfQuestion: Sendable {
 extension PromptError {
     /// The error with console key hints replaced, because they do not apply in a shell.
     fileprivate var forShells: PromptError {
-        guard message.hasPrefix("unknown command") else { return self }
+        guard let unknownCommand else { return self }
         let examples = "; try NODE fails, drain NODE, scale SERVICE N, or image SERVICE IMAGE"
-        return PromptError(String(message.prefix { $0 != ";" }) + examples)
+        return PromptError("unknown command " + unknownCommand + examples)
     }
 }

@@ -8,6 +8,8 @@ package struct PromptError: Error, Hashable, Sendable, CustomStringConvertible {
     package let message: String
     /// Whether no task has the name, which can then be the name of something else.
     var isUnknownTask = false
+    /// The words that are not a command, if that is the reason.
+    package var unknownCommand: String?
     package var description: String { message }
 
     package init(_ phrase: LocalizedText) { message = localized(phrase) }
