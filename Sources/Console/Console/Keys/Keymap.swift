@@ -44,6 +44,7 @@ package struct Keymap: Sendable {
         "logs.level": .character("!"), "logs.raw": .character("r"),
         "logs.nextError": .character("e"), "logs.previousError": .character("E"),
         "logs.why": .character("W"), "logs.rollback": .control("l"),
+        "why.rollback": .control("l"),
     ]
 
     /// The default key bindings.

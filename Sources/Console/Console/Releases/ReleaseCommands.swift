@@ -23,6 +23,21 @@ enum ReleaseCommands {
             }
         ),
         Action(
+            "why.rollback",
+            "Roll back to the previous good release",
+            hint: "rollback",
+            keys: [.control("l")],
+            in: [.why],
+            risk: .change,
+            docker: "skep rollout undo SERVICE",
+            rejection: { $0.releaseSubject == nil ? "nothing is selected" : nil },
+            perform: { model in
+                model.situation.releaseSubject.map {
+                    model.rollBack($0, to: nil, origin: model.origin)
+                } ?? []
+            }
+        ),
+        Action(
             "releases.rollback",
             "Preview a rollback to the selected release",
             hint: "roll back",

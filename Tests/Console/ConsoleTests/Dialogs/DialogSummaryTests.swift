@@ -113,4 +113,13 @@ struct DialogSummaryTests {
         live.type("<enter>")
         #expect(try live.service("web1").spec.mode.replicas == 5)
     }
+
+    @Test(arguments: ["web1", "web1.1"])
+    func `the rollback key works on the why page`(name: String) throws {
+        var live = try cluster(services: 1, replicas: 1)
+        live.command("why \(name)")
+        #expect(live.driver.model.surface == .why)
+        live.type("<c-l>")
+        #expect(live.driver.dialog?.change == .rollback(try live.service("web1").id))
+    }
 }
