@@ -107,6 +107,7 @@ extension NodeEngines {
                     count: entry.count,
                     last: entry.last
                 )
+                activity.isRejected = entry.action == .rejectedLogin
                 guard case .command(let words, let container) = entry.action else {
                     return activity
                 }

@@ -7,6 +7,7 @@ package struct NodeActivity: Hashable, Sendable {
     package var command: String?
     /// The service or the ID of the container in which the command ran.
     package var container: String?
+    package var isRejected = false
     package let count: Int
     package let last: WallTime
 

@@ -135,8 +135,10 @@ import Testing
             in: URL(filePath: home.path)
         )
         environment["HOME"] = home.path
+        // All tests share the activity log.
+        let address = "ssh://ann@worker\(message.count)"
         let target = EngineTarget(
-            address: try EngineAddress("ssh://ann@worker"),
+            address: try EngineAddress(address),
             name: "worker",
             environment: environment
         )
@@ -151,6 +153,8 @@ import Testing
             for _ in 1...6 { group.addTask { await connect() } }
         }
         #expect(count() == logins)
+        let actions = ActivityLog.entries.filter { $0.address == address }.map(\.action)
+        #expect(actions == (logins == 1 ? [.rejectedLogin] : []))
         let record = try #require(LoginRecord(of: target))
         #expect(record.rejection(at: .now + .seconds(601)) == nil)
         record.clear()

@@ -92,7 +92,7 @@ extension ConsoleModel {
         var text = Description()
         text.section("Logins and commands of this run")
         for activity in access.activity {
-            var action: LocalizedText = "SSH login"
+            var action: LocalizedText = activity.isRejected ? "rejected SSH login" : "SSH login"
             if let command = activity.command.map({ String($0.prefix(120)) }) {
                 action =
                     activity.container.map { "in \($0): \(command)" } ?? "on the host: \(command)"

@@ -5,7 +5,7 @@ import Synchronization
 /// The SSH logins and the commands of this process, which a node's own logs show too.
 package enum ActivityLog {
     package enum Action: Hashable, Sendable {
-        case login
+        case login, rejectedLogin
         /// A command on the host, or in a container.
         case command([String], container: String?)
     }
@@ -22,6 +22,19 @@ package enum ActivityLog {
 
     /// One entry for each kind of action on an engine's host, the most recent last.
     package static var entries: [Entry] { stored.withLock { $0 } }
+
+    /// Removes an action that was noted when it began, and that has then failed.
+    static func withdraw(_ action: Action, at address: String) {
+        stored.withLock { entries in
+            guard
+                let index = entries.lastIndex(where: {
+                    $0.address == address && $0.action == action
+                })
+            else { return }
+            entries[index].count -= 1
+            if entries[index].count == 0 { entries.remove(at: index) }
+        }
+    }
 
     static func note(_ action: Action, at address: String) {
         stored.withLock { entries in

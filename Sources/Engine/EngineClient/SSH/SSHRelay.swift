@@ -199,6 +199,10 @@ final class SSHRelay: Sendable {
     private func noteRejection() {
         guard let complaint, hasNewAttempt.withLock({ exchange(&$0, with: false) }) else { return }
         logins.note(complaint)
+        let problem = SSHProblem(message: complaint)
+        guard problem.isRejection || problem == .noRoute else { return }
+        ActivityLog.withdraw(.login, at: "ssh://\(destination)")
+        if problem.isRejection { ActivityLog.note(.rejectedLogin, at: "ssh://\(destination)") }
     }
 
     /// Runs a line in the remote user's shell, over the connection that is already open.

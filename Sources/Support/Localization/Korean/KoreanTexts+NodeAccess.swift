@@ -60,6 +60,8 @@ extension KoreanTexts {
             키에 암호가 있으면 ssh-add를 실행하세요. 노드에 그 계정이 없으면 config.yml의 nodes: 아래에 user:를 설정하세요. 그 밖에는 %@ 명령으로 키를 설치하세요
         Logins and commands of this run
             이번 실행의 로그인과 명령
+        rejected SSH login
+            거부된 SSH 로그인
         SSH login
             SSH 로그인
         in %@: %@

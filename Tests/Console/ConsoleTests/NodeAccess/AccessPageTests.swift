@@ -120,4 +120,14 @@ struct AccessPageTests {
             #expect(try TaskChoice(name, in: snapshot, at: demo.builder.wall).id == found)
         }
     }
+
+    @Test func `a rejected attempt is not listed as a login`() throws {
+        var driver = ConsoleDriver(demo.builder)
+        driver.command("reach node2")
+        let asked = try #require(call(&driver))
+        var attempt = NodeActivity(address: "ssh://10.0.0.2", count: 1, last: driver.model.now)
+        attempt.isRejected = true
+        driver.send(.nodes(asked.id, .activity([attempt])))
+        #expect(driver.text.contains("ssh://10.0.0.2  rejected SSH login"))
+    }
 }
