@@ -119,7 +119,7 @@ struct DialogSummaryTests {
         var live = try cluster(services: 1, replicas: 1)
         live.command("why \(name)")
         #expect(live.driver.model.surface == .why)
-        live.type("<c-l>")
+        live.type("^l")
         #expect(live.driver.dialog?.change == .rollback(try live.service("web1").id))
     }
 }

@@ -1,3 +1,4 @@
+import Reports
 import Cells
 import Basics
 import ClusterSession
