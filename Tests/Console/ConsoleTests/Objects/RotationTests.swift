@@ -130,13 +130,10 @@ struct RotationTests {
         kind: FileObjectKind,
         isOwn: Bool
     ) throws {
-        try live.perform(
-            kind.creation(
-                of: "shop_tls",
-                data: [1],
-                labels: isOwn ? [StackLabel.namespace: "shop"] : [:]
-            )
-        )
+        let labels = isOwn ? [StackLabel.namespace: "shop"] : [:]
+        let secret = SecretSpec(name: "shop_tls", labels: labels, data: .sealed([1], size: 1))
+        try live.perform(.createSecret(secret))
+        try live.perform(.createConfig(ConfigSpec(name: "shop_tls", labels: labels, data: [1])))
         live.command("rotate \(kind.rawValue) shop_tls /x")
         let advice = try #require(live.driver.dialog).contents.suggestions.map(\.english)
         #expect(advice.count == (isOwn ? 1 : 0))
