@@ -214,7 +214,7 @@ extension ConsoleModel {
         }
     }
 
-    /// Adds a change to the operation log. The user can stop one that `hasSteps` between them.
+    /// Adds a change to the operation log, where the user can stop one that `hasSteps`.
     mutating func record(_ confirmation: Confirmation, hasSteps: Bool = false) -> OperationID {
         let (part, dialog) = (confirmation.part, confirmation.dialog)
         let id = operations.takeID()
