@@ -53,7 +53,9 @@ struct HostingConsole: Sendable {
     /// Runs the subcommand, and returns its exit code.
     fileprivate func run(_ arguments: [String]) async -> Int32 {
         do {
-            var parsed = try Skep.parseAsRoot(TypedCommand(arguments).arguments)
+            let words = TypedCommand(arguments).arguments
+            var parsed = try Skep.parseAsRoot(words)
+            try NodeOption.check(words, of: parsed)
             guard let command = parsed as? any ScriptCommand else {
                 // These are the requests for help, which throw their text.
                 try parsed.run()
@@ -71,7 +73,8 @@ struct HostingConsole: Sendable {
             if Task.isCancelled { return SkepExitCode.interrupted.rawValue }
             let code = Skep.exitCode(for: error)
             let message = Skep.message(for: error)
-            if code == .validationFailure || error is PromptError || message.hasPrefix("no such ") {
+            let isUnknownName = (error as? CLIError)?.isUnknownName == true
+            if code == .validationFailure || error is PromptError || isUnknownName {
                 let hint = TypedCommand(arguments).unknownCommand?.message ?? message
                 channel.report(.rejected(SafeText(sanitizing: hint.replacing("\n", with: " "))))
             } else if !message.isEmpty {

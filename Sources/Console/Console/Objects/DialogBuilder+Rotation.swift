@@ -1,3 +1,4 @@
+import ClusterSession
 import Basics
 import Cells
 import Localization
@@ -40,6 +41,11 @@ extension DialogBuilder {
                 "No task tests the new file in the services that are scaled to 0: \(Amount.list(idle))"
             )
         }
+        if let stack = rotation.uploadingStack(in: store) {
+            contents.suggestions.append(
+                "docker stack deploy of \(stack) fails if this \(word: kind)'s source file has the new content. To deploy that content, set name: \(rotation.newName) for the \(word: kind) in the stack file."
+            )
+        }
         let jobs = rotation.skippedJobs(in: store)
         if !jobs.isEmpty { offer(jobs, in: rotation, &contents) }
         if users.isEmpty, jobs.isEmpty {
@@ -57,8 +63,20 @@ extension DialogBuilder {
             ? store.secret(named: rotation.newName) != nil
             : store.config(named: rotation.newName) != nil
         if isTaken { contents.rejection = "\(word: kind) \(rotation.newName) already exists" }
-        contents.action = .rotateData(rotation)
+        contents.action = action(of: rotation, updating: users)
         return contents
+    }
+
+    private func action(of rotation: DataRotation, updating users: [Service]) -> DialogAction {
+        // Any valid ID shows that the rotation changes the task template.
+        let id = String(repeating: "0", count: 25)
+        let plan = ChangePlan(users.map { rotation.update(of: $0, to: id) }, in: cluster.snapshot)
+        var rotation = rotation
+        rotation.accepted = plan.refusals.map(\.override)
+        return DialogAction(plan: plan, forecast: .script(RotationRun.dryRun(of: rotation))) {
+            [rotation] in
+            [.rotateData(rotation, $0.record($1, hasSteps: true))]
+        }
     }
 
     private func offer(
@@ -81,6 +99,17 @@ extension DialogBuilder {
 }
 
 extension DataRotation {
+    /// Returns the stack whose deployments send the old object's data again.
+    ///
+    /// Swarm rejects such an update if the data has changed. An external object has no stack label,
+    /// and a secret from a driver has no data.
+    ///
+    /// - Source: docker/cli `cli/command/stack/swarm/deploy_composefile.go`: `createSecrets` and `createConfigs`.
+    fileprivate func uploadingStack(in store: Store) -> String? {
+        guard kind == .secret else { return store.config(named: name)?.stack }
+        return store.secret(named: name).flatMap { $0.spec.driver == nil ? $0.stack : nil }
+    }
+
     /// Returns the Docker command that creates the new object.
     func dockerCreation(in store: Store) -> QuotedCommand {
         var flags: [QuotedCommand] = labels(in: store).sorted { $0.key < $1.key }.map {
