@@ -724,7 +724,7 @@ Exits:
       - 'EACCES: permission denied, open'
     inLog: true
     cause: the container's user has no permission for a file or directory
-    fix: make the container's user the owner of that path; for a mount, change the owner on NODE or on the file server
+    fix: compare the owner and mode of that path with the container's user
     samples:
       - text: 'chown: changing ownership of ''/home/gitlab_ci_multi_runner/data'': Operation not permitted'
         source: https://github.com/rancher/convoy/issues/79

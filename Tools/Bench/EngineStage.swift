@@ -22,14 +22,19 @@ struct EngineStage: Sendable {
 
     static let nodeCount = Extent.nodes(100)
 
-    static func open(services count: Int, tasks: Int, nodes: Int = nodeCount) async throws
+    static func open(
+        services count: Int,
+        tasks: Int,
+        nodes: Int = nodeCount,
+        catalog: ImageCatalog = .standard
+    ) async throws
         -> EngineStage
     {
         var configuration = HostConfiguration(
             storage: .memory,
             name: "bench",
             seed: 7,
-            catalog: .standard
+            catalog: catalog
         )
         configuration.preloadsImages = true
         let host = try await ClusterHost.open(configuration)

@@ -1,3 +1,4 @@
+import Agents
 import Operations
 import Basics
 import CPseudoTerminal
@@ -17,6 +18,13 @@ extension Measurement {
             needsProgram: true,
             lack: { docker == nil ? "the docker command is not installed" : nil },
             body: printFigures
+        ),
+        Measurement(
+            "logs-json",
+            runs: 1,
+            needsProgram: true,
+            lack: { docker == nil ? "the docker command is not installed" : nil },
+            body: jsonFigures
         ),
         Measurement("logs-follow", runs: 1, needsProgram: true, body: followFigures),
         Measurement("logs-mask", body: maskFigures),
@@ -38,18 +46,40 @@ extension Measurement {
     }
 
     private static func printFigures(_ subject: BenchSubject) throws -> [Figure] {
+        try figures("logs-print", subject, catalog: .standard, options: [])
+    }
+
+    /// Parses every line and also prints it, which is the most work that `--level` can cause.
+    private static func jsonFigures(_ subject: BenchSubject) throws -> [Figure] {
+        let line =
+            #"{"level":"{{choice info|info|warn|error}}","time":"{{time yyyy-MM-dd HH:mm:ss.SSS}}","#
+            + #""pid":1,"request":{"id":"{{hex 16}}","method":"GET","path":"/orders/{{counter}}"},"#
+            + #""status":200,"duration":{{number 1-900}},"msg":"request completed"}"#
+        let rule = "burst: 100000, gap: 100us, line: '\(line)'"
+        let text =
+            "images: {skep/logburst: {logs: [{start: 0.5s, \(rule)}, {every: 10m, \(rule)}]}}"
+        let catalog = try ImageCatalogFile.parse(text, file: "bench")
+        return try figures("logs-json", subject, catalog: catalog, options: ["--level", "info"])
+    }
+
+    private static func figures(
+        _ name: String,
+        _ subject: BenchSubject,
+        catalog: ImageCatalog,
+        options: [String]
+    ) throws -> [Figure] {
         // Each task has written two and a half bursts by then.
         let age = Duration.seconds(Extent.isQuick ? 2 : 1_206)
-        return try withBursts(tasks: 4) { stage in
+        return try withBursts(tasks: 4, catalog: catalog) { stage in
             try blocking { await stage.host.skip(age) }
-            let options = ["--tail", Extent.isQuick ? "1000" : "250000", "-t", "burst"]
-            let own = try printing(subject.program, ["logs"] + options, from: stage)
-            let peer = try printing(docker ?? "", ["service", "logs"] + options, from: stage)
+            let shared = ["--tail", Extent.isQuick ? "1000" : "250000", "-t", "burst"]
+            let own = try printing(subject.program, ["logs"] + options + shared, from: stage)
+            let peer = try printing(docker ?? "", ["service", "logs"] + shared, from: stage)
             return [
-                Figure("logs-print-lines", own.lines, "lines"),
-                Figure("logs-print-cpu", own.cpu, "s"),
-                Figure("logs-print-ratio", (own.cpu / own.lines) / (peer.cpu / peer.lines), "x"),
-                Figure("logs-print-resident-peak", own.megabytes, "MB"),
+                Figure(name + "-lines", own.lines, "lines"),
+                Figure(name + "-cpu", own.cpu, "s"),
+                Figure(name + "-ratio", (own.cpu / own.lines) / (peer.cpu / peer.lines), "x"),
+                Figure(name + "-resident-peak", own.megabytes, "MB"),
             ]
         }
     }
@@ -84,12 +114,21 @@ extension Measurement {
         }
     }
 
-    private static func withBursts(tasks: UInt64, _ measure: (EngineStage) throws -> [Figure])
+    private static func withBursts(
+        tasks: UInt64,
+        catalog: ImageCatalog = .standard,
+        _ measure: (EngineStage) throws -> [Figure]
+    )
         throws
         -> [Figure]
     {
         let stage = try blocking {
-            let stage = try await EngineStage.open(services: 0, tasks: 0, nodes: 4)
+            let stage = try await EngineStage.open(
+                services: 0,
+                tasks: 0,
+                nodes: 4,
+                catalog: catalog
+            )
             var spec = ServiceSpec(name: "burst")
             spec.task.container.image = "skep/logburst"
             spec.mode = .replicated(replicas: tasks)

@@ -20,6 +20,8 @@ struct FailureDetails: Sendable {
     let failure: TaskFailure
     let log: [MaskedText]
     let health: [MaskedText]
+    /// The spec of the failed task, and the cluster in which it ran.
+    var context: (spec: TaskSpec, store: Store)?
 
     /// Loads details for the most recent failures with distinct errors.
     ///
@@ -49,7 +51,8 @@ struct FailureDetails: Sendable {
                 FailureDetails(
                     failure: failure,
                     log: MaskedText.lines(log ?? [], of: spec),
-                    health: MaskedText.lines(health ?? [], of: spec)
+                    health: MaskedText.lines(health ?? [], of: spec),
+                    context: spec.map { ($0, store) }
                 )
             )
         }
@@ -83,12 +86,18 @@ struct FailureDetails: Sendable {
         }
     }
 
-    func fix(service: String) -> Fix? { TaskErrorAdvice(failure, log: log, service: service).fix }
+    func fix(service: String) -> Fix? { advice(service: service).fix }
+
+    private func advice(service: String) -> TaskErrorAdvice {
+        var advice = TaskErrorAdvice(failure, log: log, service: service)
+        if let context { advice.compare(with: context.spec, in: context.store) }
+        return advice
+    }
 
     /// The details as human-readable lines.
     func text(service: String) -> [String] {
         var text = ["  \(failure.message)"]
-        let advice = TaskErrorAdvice(failure, log: log, service: service)
+        let advice = advice(service: service)
         if let cause = advice.cause { text.append("    cause: \(cause.english)") }
         if let fix = advice.fix { text.append("    fix: \(fix.text.english)") }
         if !health.isEmpty {

@@ -26,12 +26,23 @@ enum LogRow: Sendable {
 
 extension LogView {
     /// Returns the rows for a line: one row, or several for a pretty-printed JSON object.
-    func rows(of entry: LogEntry) -> [LogRow] {
+    func rows(of entry: LogEntry, columns: Int) -> [LogRow] {
         let text = entry.line.text
         let plain = { [LogRow.styled(StyledText(sanitizing: text), entry.level.role)] }
         switch json {
         case .formatted:
-            return ParsedLine(entry.line.plainText).formatted.map { [.line($0)] } ?? plain()
+            let bare = entry.line.plainText
+            if let line = ParsedLine(bare).formatted { return [.line(line)] }
+            // In a narrow pane, the line's own timestamp would displace its message.
+            guard !wraps, left == 0, bare.utf8.count > columns, let stamp = LogTimestamp(bare),
+                stamp.range.count * 4 > columns
+            else { return plain() }
+            return [
+                .styled(
+                    StyledText(sanitizing: stamp.replaced(in: bare, by: "… ")),
+                    entry.level.role
+                )
+            ]
         case .raw: return plain()
         case .pretty:
             guard let object = JSONValue(logLine: text) else { return plain() }

@@ -60,7 +60,7 @@ struct LogWindow {
 
     /// Returns the screen rows of a line and its marks, each with the text columns that it shows.
     func rows(at position: Int) -> [(row: LogRow, columns: Range<Int>)] {
-        let own = view.rows(of: buffer.entry(at: position)).flatMap { row in
+        let own = view.rows(of: buffer.entry(at: position), columns: columns).flatMap { row in
             let starts = rowStarts(of: row.text)
             return starts.indices.map { index in
                 let end = index + 1 < starts.count ? starts[index + 1] : Int.max

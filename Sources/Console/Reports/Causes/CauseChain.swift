@@ -94,9 +94,14 @@ struct CauseChain {
     }
 
     private mutating func linkToService(_ index: Int, _ service: Service) {
-        let line = findings[index].logLine
+        let crash = findings[index].failedTask.flatMap { store.task($0) }.flatMap(cluster.crash)
+        // An indented line is a stack frame, whose function can have any name.
+        let errors = crash?.line.map {
+            [$0] + (crash?.errors.lines ?? []).filter { $0.first?.isWhitespace == false }
+        }
+        let line = errors?.filter(HostMention.isConnectionError).joined(separator: " ")
         // A service that ends with an error of its own has a problem of its own.
-        guard line.map(HostMention.isConnectionError) ?? true else { return }
+        guard line != "" else { return }
         let named = HostMention.all(inError: line ?? "").map(\.host)
         let all = links.links(of: service.spec, error: line)
         let confirmed = all.filter { named.contains($0.mention.host) }

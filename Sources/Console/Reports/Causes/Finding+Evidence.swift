@@ -64,8 +64,8 @@ extension Finding {
         if isBrief { return }
         change = RecentChange(of: service, in: cluster).flatMap { $0.affectsTasks ? $0 : nil }
         let logs = [Fix.Step.readLogs(service: service.name)]
-        if let task, let known = crash?.known,
-            let fix = TaskErrorAdvice(task, known: known, in: cluster.store).fix
+        if let task, let crash,
+            let fix = TaskErrorAdvice(task, errors: crash.errors, in: cluster.store).fix
         {
             fixes = fixes.map { $0.steps == logs ? fix : $0 }.withRisks(
                 for: service,

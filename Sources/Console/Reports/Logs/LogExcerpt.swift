@@ -3,14 +3,14 @@ import Basics
 import Cells
 import Localization
 
-/// The end of a failed task's log, with its last error if a stack trace or later lines displace it.
+/// The end of a failed task's log, with the cause of the failure if a stack trace or later lines displace it.
 package struct LogExcerpt {
     /// The number of lines to read, so that the start of a long stack trace is among them.
     package static let searchedLines = 200
 
     private let texts: [String]
     private let readings: [LogClassifier.Reading]
-    /// The indices of the lines to show, with `nil` for the gap after the error.
+    /// The indices of the lines to show, with `nil` for a gap.
     private let shown: [Int?]
 
     /// Selects the last `limit` lines, and the error in addition.
@@ -18,14 +18,12 @@ package struct LogExcerpt {
         let texts = log.map(\.string)
         let readings = LogClassifier.readings(of: texts)
         let tail = texts.indices.suffix(limit)
-        let record = readings.last { $0.level.isAtLeast(.error) }?.first
-        let error = readings.indices.prefix(tail.lowerBound).filter {
-            readings[$0].first == record && readings[$0].part != .detail
-        }.prefix(2)
-        let hasGap = error.last.map { $0 + 1 < tail.lowerBound } ?? false
+        let indices = ErrorBurst(log).causeLines.filter { $0 < tail.lowerBound } + tail
         self.texts = texts
         self.readings = readings
-        shown = error.map(Optional.some) + (hasGap ? [nil] : []) + tail.map(Optional.some)
+        shown = indices.flatMap {
+            $0 == indices.first || indices.contains($0 - 1) ? [$0] : [nil, $0]
+        }
     }
 
     /// The lines as the container wrote them.

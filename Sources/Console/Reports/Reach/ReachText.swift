@@ -90,7 +90,7 @@ struct ReachText {
             }
             for error in errors {
                 let age = Age.text(max(.zero, cluster.snapshot.now - error.moment))
-                text.field("\(age) ago", Crash.line(in: [error.text]) ?? "")
+                text.field("\(age) ago", ErrorBurst([error.text]).line ?? "")
             }
         }
     }

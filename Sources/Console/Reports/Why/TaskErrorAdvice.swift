@@ -1,13 +1,16 @@
 import Basics
 package import Localization
 package import Operations
-import SwarmModel
-import SwarmStore
+package import SwarmModel
+package import SwarmStore
 
 /// The cause and the fix of a task's error, from the catalog of known errors.
 package struct TaskErrorAdvice {
     private let error: String
     private var known: KnownTaskError?
+    /// The errors in the log, unless the task's own error has a known cause.
+    private var errors: ErrorBurst?
+    private var mismatch: SpecMismatch?
     private let service: String
     /// The name of the task's node, or an empty string if it is unknown.
     private let node: String
@@ -30,24 +33,36 @@ package struct TaskErrorAdvice {
         self.service = service
         self.node = node
         self.memoryLimit = memoryLimit
-        known = KnownTaskError.matching(error) ?? KnownTaskError.matching(log: log)
+        known = KnownTaskError.matching(error)
+        if !log.isEmpty { read(ErrorBurst(log)) }
     }
 
-    /// `known` is the entry for the task's log.
-    init(_ task: SwarmTask, known: KnownTaskError? = nil, in store: Store) {
+    init(_ task: SwarmTask, errors: ErrorBurst? = nil, in store: Store) {
         self.init(
             error: task.shownError,
             service: task.serviceName,
             node: task.nodeID.map { store.node($0)?.displayName ?? $0.short } ?? "",
             memoryLimit: task.spec.value.resources.limits.memoryBytes
         )
-        self.known = self.known ?? known
+        if let errors { read(errors) }
         consider(task, in: store)
+    }
+
+    private mutating func read(_ burst: ErrorBurst) {
+        if known == nil { (errors, known) = (burst, burst.known) }
+    }
+
+    /// Compares the paths and addresses in the log's errors with the spec of the failed task.
+    package mutating func compare(with spec: TaskSpec, in store: Store) {
+        mismatch = errors.flatMap {
+            SpecMismatch($0, of: spec, service: service, node: nodeName, in: store)
+        }
     }
 
     /// Adds what the cluster shows about the task's service.
     mutating func consider(_ task: SwarmTask, in store: Store) {
         current = store.service(task.serviceID)
+        compare(with: task.spec.value, in: store)
         guard known?.action == .data, let current else { return }
         returnToData = .returning(current, afterRejectionOf: task, in: store)
     }
@@ -61,7 +76,7 @@ package struct TaskErrorAdvice {
     var isEngineError: Bool { !error.isEmpty && !error.hasPrefix("task: non-zero exit") }
 
     /// The cause, or `nil` if the error is unknown.
-    package var cause: LocalizedText? { known.map { text(of: $0.cause) } }
+    package var cause: LocalizedText? { mismatch?.cause ?? known.map { text(of: $0.cause) } }
 
     /// The cause, or else the exit code, or else the engine's text.
     var brief: LocalizedText {
@@ -82,7 +97,7 @@ package struct TaskErrorAdvice {
     /// The fix or where to look, or `nil` if only the task's logs can show the cause.
     package var fix: Fix? {
         if memoryLimit > 0, let fix = known?.fixWithMemoryLimit { return Fix(text(of: fix)) }
-        if let returnToData { return returnToData }
+        if let fix = returnToData ?? mismatch?.fix { return fix }
         if known?.action == .why, let fix = current?.spec.healthCheckFix { return fix }
         if known?.action == .restart, current?.hasJustChanged(\.forceUpdate) == true {
             return Fix(

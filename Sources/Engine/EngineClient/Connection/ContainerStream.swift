@@ -181,7 +181,7 @@ extension EngineConnection {
         let path = "/containers/\(container)/logs"
         let response = try await send(EngineRequest(.get, path, query: query))
         var bytes = LogBytes()
-        let written = bytes.feed(response).flatMap { $0.payload }
+        let written = (bytes.feed(response) + bytes.finish()).flatMap { $0.payload }
         // Split on bytes, because progress bars write carriage returns.
         return written.split(separator: UInt8(ascii: "\n")).suffix(count).map { line in
             var text: ArraySlice<UInt8> = line.drop { $0 != UInt8(ascii: " ") }.dropFirst()

@@ -1,3 +1,4 @@
+import Synchronization
 import Basics
 import ClusterSession
 import SwarmModel
@@ -64,18 +65,32 @@ struct EngineLogs: Sendable {
         defer { asking.cancel() }
         do throws(EngineError) {
             let stream = try await connection.stream(call(since: pane.resumption))
-            var pieces = LogBytes()
+            let pieces = Mutex(LogBytes())
+            let flush: @Sendable () -> Void = { pieces.withLock { pane.feed($0.finish()) } }
+            var waiting: Task<Void, any Error>?
+            defer { waiting?.cancel() }
             do {
                 for try await bytes in stream {
-                    var frames = pieces.feed(bytes)
+                    waiting?.cancel()
+                    var frames = pieces.withLock { $0.feed(bytes) }
                     for index in frames.indices where frames[index].isFromEngine {
                         let message = String(decoding: frames[index].payload, as: UTF8.self)
                         frames[index].payload = Array(await session.namingNodes(in: message).utf8)
                     }
                     pane.feed(frames)
-                    if pieces.isBroken { break }
+                    if pieces.withLock({ $0.isBroken }) { break }
+                    guard pieces.withLock({ $0.isWithinLine }) else { continue }
+                    // A followed stream stays open after a terminal's last line.
+                    waiting = Task {
+                        try await Task.sleep(for: LogPane.timeout)
+                        flush()
+                    }
                 }
-            } catch {}
+                flush()
+            } catch {
+                // A followed stream is reopened, and then has the whole line.
+                if !request.follow { flush() }
+            }
             return .whole
         } catch {
             return .failed(error)

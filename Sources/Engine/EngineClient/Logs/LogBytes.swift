@@ -15,6 +15,7 @@ package struct LogBytes: Sendable {
 
     /// Whether the stream is malformed, in which case further input is ignored.
     var isBroken: Bool { frames.isBroken }
+    var isWithinLine: Bool { lines.isWithinLine }
 
     package init() {}
 
@@ -23,11 +24,15 @@ package struct LogBytes: Sendable {
         if form == nil, let first = bytes.first { form = first < 0x20 ? .framed : .raw }
         switch form {
         case .framed: return frames.feed(bytes)
-        case .raw:
-            return lines.feed(bytes).map {
-                LogFrames.Frame(stream: 1, payload: $0 + [UInt8(ascii: "\n")])
-            }
+        case .raw: return lines.feed(bytes).map(Self.frame)
         case nil: return []
         }
+    }
+
+    /// Removes and returns a terminal's last line, if it has no line ending.
+    package mutating func finish() -> [LogFrames.Frame] { lines.finish().map(Self.frame) }
+
+    private static func frame(of line: [UInt8]) -> LogFrames.Frame {
+        LogFrames.Frame(stream: 1, payload: line + [UInt8(ascii: "\n")], isRaw: true)
     }
 }

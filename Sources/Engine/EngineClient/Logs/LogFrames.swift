@@ -13,6 +13,8 @@ package struct LogFrames: Sendable {
         /// Future Docker versions may add other stream numbers.
         package let stream: UInt8
         package var payload: [UInt8]
+        /// Whether the payload is a line of a terminal, in which only a prefix separates two messages.
+        var isRaw = false
 
         /// Whether the payload is an error message from the engine.
         var isFromEngine: Bool { stream == 3 }

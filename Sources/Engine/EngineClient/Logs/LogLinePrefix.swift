@@ -40,38 +40,44 @@ struct LogLinePrefix {
     /// the rest of a line.
     private var origins: [String: (task: TaskID?, node: NodeID?)] = [:]
     private var minutes: [String: WallTime] = [:]
+    private var latest: Prefix?
 
     init(epoch: WallTime) { self.epoch = epoch }
 
-    /// Parses a line.
-    ///
-    /// With a terminal, the fragments of a long line follow each other without a separator, each
-    /// with its own prefix.
+    /// Parses a frame, which is a line or a fragment.
     ///
     /// - Parameters:
     ///   - payload: the line with its prefix.
     ///   - stream: the stream of the line.
     ///   - task: the task to use if the prefix names none.
-    /// - Returns: the line or its fragments, or an empty array if the task is unknown.
+    /// - Returns: the line, or an empty array if the task is unknown.
     mutating func parts(_ payload: [UInt8], on stream: LogLine.Stream = .stdout, of task: TaskID?)
         -> [Part]
     {
         // Work on bytes, because a leading combining mark would merge with the preceding space.
         var text = payload[...]
+        guard let prefix = prefix(of: &text, task) else { return [] }
+        return [prefix.part(text, stream)]
+    }
+
+    /// Parses a line of a terminal.
+    ///
+    /// The next prefix directly follows a fragment, or a task's last line that has no line ending.
+    /// Text without a prefix is the rest of a line that was delivered early.
+    mutating func parts(ofTerminal payload: [UInt8], of task: TaskID?) -> [Part] {
+        var text = payload[...]
+        if let first = prefix(of: &text, task) { latest = first } else { text = payload[...] }
         var parts: [Part] = []
-        while let prefix = prefix(of: &text, task) {
-            if text.count > Self.piece {
-                var rest = text.dropFirst(Self.piece)
-                if self.prefix(of: &rest, nil) != nil {
-                    parts.append(prefix.part(text.prefix(Self.piece), stream))
-                    text = text.dropFirst(Self.piece)
-                    continue
-                }
-            }
-            parts.append(prefix.part(text, stream))
-            return parts
+        for index in text.indices.dropLast(10)
+        where index >= text.startIndex && payload[index + 10] == UInt8(ascii: "T")
+            && payload[index + 4] == UInt8(ascii: "-")
+        {
+            var rest = payload[index...]
+            guard let next = prefix(of: &rest, nil) else { continue }
+            if let latest { parts.append(latest.part(text[..<index], .stdout)) }
+            (latest, text) = (next, rest)
         }
-        return parts
+        return parts + [latest?.part(text, .stdout)].compactMap(\.self)
     }
 
     private struct Prefix {
@@ -83,7 +89,8 @@ struct LogLinePrefix {
             var text = text
             let isEnded = text.last == UInt8(ascii: "\n")
             if isEnded { text.removeLast() }
-            let continues = !isEnded && text.count == LogLinePrefix.piece
+            // `json-file` replaces each byte of a character that the split cuts with three bytes.
+            let continues = !isEnded && text.count >= LogLinePrefix.piece
             if !continues, text.last == UInt8(ascii: "\r") { text.removeLast() }
             return Part(
                 moment: moment,
@@ -97,8 +104,10 @@ struct LogLinePrefix {
     }
 
     private mutating func prefix(of text: inout ArraySlice<UInt8>, _ task: TaskID?) -> Prefix? {
-        guard let word = Self.word(of: &text), let time = time(of: word) else { return nil }
-        let origin = origin(of: Self.string(Self.word(of: &text) ?? []))
+        guard let word = Self.word(of: &text, limit: 64), let time = time(of: word) else {
+            return nil
+        }
+        let origin = origin(of: Self.string(Self.word(of: &text, limit: .max) ?? []))
         guard let owner = origin.task ?? task else { return nil }
         return Prefix(moment: .zero + (time - epoch), task: owner, node: origin.node)
     }
@@ -134,13 +143,12 @@ struct LogLinePrefix {
             TaskID(value("com.docker.swarm.task.id")), NodeID(value("com.docker.swarm.node.id"))
         )
         if origins.count >= Self.cacheLimit { origins = [:] }
-        origins[details] = origin
+        if origin.0 != nil { origins[details] = origin }
         return origin
     }
 
-    private static func word(of text: inout ArraySlice<UInt8>) -> ArraySlice<UInt8>? {
-        // A long run without a space cannot be a prefix field.
-        let length = text.prefix(4_000).withUnsafeBufferPointer {
+    private static func word(of text: inout ArraySlice<UInt8>, limit: Int) -> ArraySlice<UInt8>? {
+        let length = text.prefix(limit).withUnsafeBufferPointer {
             $0.firstIndex(of: UInt8(ascii: " "))
         }
         guard let length else { return nil }

@@ -35,7 +35,7 @@ final class LogPane: Sendable {
     /// The overlap when resuming, which allows for clock skew between nodes and delivery delays.
     private static let slack = Duration.seconds(10)
     /// The timeout for the rest of a partial line.
-    private static let timeout = Duration.seconds(3)
+    static let timeout = Duration.seconds(3)
 
     private let state = Mutex(State())
     private let request: LogRequest
@@ -62,7 +62,10 @@ final class LogPane: Sendable {
         let lines = state.withLock { state in
             frames.flatMap { frame -> [LogLine] in
                 if frame.isFromEngine { return summary(frame.payload, &state) }
-                let parts = state.prefix.parts(frame.payload, on: frame.logStream, of: task)
+                let parts =
+                    frame.isRaw
+                    ? state.prefix.parts(ofTerminal: frame.payload, of: task)
+                    : state.prefix.parts(frame.payload, on: frame.logStream, of: task)
                 return parts.compactMap { whole($0, &state) }
             }
         }

@@ -33,6 +33,8 @@ extension ContainerRuntime {
             let lines = bytes.feed(piece).map(line)
             if !lines.isEmpty { await channel.put(lines) }
         }
+        let last = bytes.finish().map(line)
+        if !last.isEmpty { await channel.put(last) }
     }
 
     private static func line(_ frame: LogFrames.Frame) -> ReplicaLine {

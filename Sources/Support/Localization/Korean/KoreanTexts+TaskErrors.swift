@@ -200,8 +200,20 @@ extension KoreanTexts {
             프로세스가 세그멘테이션 오류로 종료되었습니다
         the container's user has no permission for a file or directory
             컨테이너 사용자에게 파일이나 디렉터리에 대한 권한이 없습니다
-        make the container's user the owner of that path; for a mount, change the owner on %@ or on the file server
-            컨테이너 사용자를 그 경로의 소유자로 지정하세요. 마운트라면 %@ 또는 파일 서버에서 소유자를 바꾸세요
+        compare the owner and mode of that path with the container's user
+            그 경로의 소유자와 모드를 컨테이너 사용자와 비교하세요
+        set the uid or mode of the secret %@, so that the container's user can read it
+            컨테이너 사용자가 읽을 수 있도록 시크릿 %@의 uid 또는 mode를 설정하세요
+        set the uid or mode of the config %@, so that the container's user can read it
+            컨테이너 사용자가 읽을 수 있도록 컨피그 %@의 uid 또는 mode를 설정하세요
+        give the container's user access to %@ on %@, which is mounted at %@
+            컨테이너 사용자에게 %@ 접근 권한을 주세요 (노드 %@, 마운트 위치 %@)
+        give the container's user access to %@, which is in the volume %@
+            컨테이너 사용자에게 %@ 접근 권한을 주세요 (볼륨 %@)
+        the program connects to its own container instead of another service
+            프로그램이 다른 서비스 대신 자신의 컨테이너에 연결합니다
+        connect to %@ instead of %@, which is the container itself
+            %@에 연결하세요. %@ 주소는 컨테이너 자신을 가리킵니다
         usually caused by docker kill or the kernel's OOM killer: check dmesg on %@
             대개 docker kill이나 커널의 OOM 킬러가 원인입니다. %@에서 dmesg를 확인하세요
         the task probably exceeded its memory limit of %@; confirm that with skep why %@

@@ -23,9 +23,17 @@ struct HTTPRequestLine {
         )
         for (request, rest) in zip(parts, parts.dropFirst()) {
             let words = request.split(separator: Self.space, maxSplits: 3)
-            guard words.count == 3, words[2].starts(with: "HTTP/".utf8) else { continue }
+            // PHP-FPM omits the protocol.
+            let isShort =
+                words.count == 2 && words[1].first == UInt8(ascii: "/")
+                && words[0].allSatisfy { (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) }
+            guard isShort || words.count == 3 && words[2].starts(with: "HTTP/".utf8) else {
+                continue
+            }
             let digits = rest.drop { $0 == Self.space }.prefix { $0 != Self.space }
-            guard let status = Int(String(decoding: digits, as: UTF8.self)),
+            guard
+                let status = Int(String(decoding: digits, as: UTF8.self))
+                    ?? Self.status(in: parts[0]),
                 let level = LogLevel(status: status)
             else { return nil }
             start = request.startIndex
@@ -36,6 +44,14 @@ struct HTTPRequestLine {
             return
         }
         return nil
+    }
+
+    /// Reads the status that HAProxy writes before the request, after its five timers.
+    private static func status(in header: ArraySlice<UInt8>) -> Int? {
+        let words = header.split(separator: space).drop {
+            $0.count { $0 == UInt8(ascii: "/") } != 4
+        }
+        return words.dropFirst().first.flatMap { Int(String(decoding: $0, as: UTF8.self)) }
     }
 
     /// The request without its query, which differs for each client.

@@ -28,7 +28,7 @@ package struct LogClassifier: Sendable {
 
     /// What a record expects next.
     private enum Stage {
-        /// The message of .NET's console logger, which follows a line with the category.
+        /// The message, which follows the category in .NET and the location of a panic in Rust.
         case message
         /// An exception, which a logger prints under its message.
         case exception
@@ -72,7 +72,7 @@ package struct LogClassifier: Sendable {
         defer { count += 1 }
         let text = line.plainText
         let parsed = ParsedLine(text)
-        let shape = TraceShape(text)
+        let shape = parsed.isStructured ? .other : TraceShape(text)
         let source = Source(task: line.task, stream: line.stream)
         if var record = records[source], count - record.first < Self.longestRecord,
             line.moment - record.moment <= Self.longestPause, !parsed.isStructured,
@@ -123,10 +123,11 @@ package struct LogClassifier: Sendable {
             case .nodeLocation: .nodeSource
             case .exception:
                 parsed.message.hasPrefix("Exception in thread") ? .exceptionText : .frames
-            case .category: .message
+            case .category, .panic: .message
             default: parsed.isDeclared ? .exception : .frames
             }
-        let isCrash = [.traceback, .nodeLocation, .exception].contains(shape)
+        let isCrash =
+            shape == .traceback || shape == .nodeLocation || shape == .exception || shape == .panic
         return Record(
             level: isCrash && !parsed.isDeclared ? .error : parsed.level,
             first: count,
@@ -152,6 +153,7 @@ package struct LogClassifier: Sendable {
         guard record.level.isAtLeast(.warning) else { return nil }
         switch (record.stage, shape) {
         case (.exception, .traceback): return .pythonFrames
+        case (.message, _) where shape != .category && shape != .panic: return .frames
         case (_, .chain): return .exception
         case (.exception, .exception), (.exception, .qualifiedName): return .exceptionText
         case (.nodeSource, .exception), (.pythonFrames, .exception): return .frames

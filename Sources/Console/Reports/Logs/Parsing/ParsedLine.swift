@@ -27,11 +27,14 @@ package struct ParsedLine: Sendable {
             let groups: [(Role, String)] = [
                 (.level, "level lvl severity log.level @l Level LogLevel"),
                 (.level, "levelname level_name loglevel log_level"),
-                (.message, "msg message @m @mt Message RenderedMessage MessageTemplate event"),
+                (
+                    .message,
+                    "msg message short_message @m @mt Message RenderedMessage MessageTemplate event"
+                ),
                 (.time, "time timestamp ts @timestamp @t Timestamp asctime t.$date"),
                 (.status, "status statusCode status_code StatusCode DownstreamStatus"),
                 (.status, "res.statusCode http.status_code http.response.status_code"),
-                (.error, "error err error.message err.message exception Exception @x"),
+                (.error, "error err attr.error error.message err.message exception Exception @x"),
                 (.boilerplate, "pid hostname v caller @i ecs.version process.pid host.hostname"),
             ]
             let pairs = groups.flatMap { role, keys in
@@ -72,7 +75,7 @@ package struct ParsedLine: Sendable {
     package var details: [Field] {
         let shown = fields.filter { field in
             switch field.role {
-            case .level: Self.level(named: field.value) == nil
+            case .level: level(named: field.value) == nil
             case .message: field.value != message
             case .time, .boilerplate: false
             case .status, .error, .other: true
@@ -105,7 +108,7 @@ package struct ParsedLine: Sendable {
 
     private var declaredLevel: LogLevel? {
         for field in fields where field.role == .level {
-            if let level = Self.level(named: field.value) { return level }
+            if let level = level(named: field.value) { return level }
         }
         // Serilog's compact format omits the level Information (clef-json.org, "Reified properties").
         if fields.first?.key == "@t" { return .info }
@@ -113,8 +116,12 @@ package struct ParsedLine: Sendable {
         return fields.first { $0.key == "s" }?.value.utf8.first.flatMap(LogLevel.init(initial:))
     }
 
-    private static func level(named name: String) -> LogLevel? {
-        if let number = Int(name) { return LogLevel(number: number) }
+    private func level(named name: String) -> LogLevel? {
+        if let number = Int(name) {
+            // Libraries count up or down from 0, and only GELF and syslog's own fields tell which.
+            let isSyslog = { fields.contains { ["short_message", "facility"].contains($0.key) } }
+            return number >= 10 || isSyslog() ? LogLevel(number: number) : nil
+        }
         // slog writes levels between its own as `ERROR+2`.
         return LogLevel(name: name) ?? LogLevel(name: String(name.prefix(while: \.isLetter)))
     }

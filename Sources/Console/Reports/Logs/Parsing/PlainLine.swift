@@ -58,7 +58,7 @@ struct PlainLine {
         // The path and the user agent of a request can contain any word.
         if let (level, end) = redisLevel ?? declaredLevel(before: request?.start ?? bytes.count) {
             let start = bytes[end...].firstIndex { !":]>|- \t".utf8.contains($0) } ?? bytes.count
-            line.level = level
+            line.level = max(level, phpLevel ?? level)
             line.isDeclared = true
             line.message = String(decoding: text.utf8.dropFirst(start), as: UTF8.self)
         } else if let request {
@@ -97,9 +97,22 @@ struct PlainLine {
         switch self[symbol] {
         case ".", "-": return (.debug, symbol + 1)
         case "*": return (.info, symbol + 1)
-        case "#": return (.warning, symbol + 1)
+        case "#":
+            // Redis has no level above this one.
+            let isError = hasErrorWord && words.count > 9 && name(of: words[9]) != "warning"
+            return (isError ? .error : .warning, symbol + 1)
         default: return nil
         }
+    }
+
+    /// The level of a script's error, which PHP-FPM passes on as a notice or a warning of its own.
+    private var phpLevel: LogLevel? {
+        let start = words.indices.dropLast(2).last {
+            bytes[words[$0].range].elementsEqual("PHP".utf8)
+        }
+        guard let start else { return nil }
+        let names = words[start + 1...start + 2].map(name)
+        return names[1] == "error" ? .error : names[0] == "warning" ? .warning : nil
     }
 
     private func declaredLevel(before end: Int) -> (LogLevel, Int)? {

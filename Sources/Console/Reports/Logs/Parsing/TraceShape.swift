@@ -7,11 +7,13 @@ enum TraceShape {
     case chain
     /// The file and line with which Node.js starts the report of an uncaught exception.
     case nodeLocation
+    /// The location of a Rust panic, whose message is in the next line.
+    case panic
     /// The name of an exception, and its message.
     case exception
     /// A name such as `com.acme.Declined:`, which is an exception only under an error.
     case qualifiedName
-    /// A function in a Go stack trace, which is not indented.
+    /// A function in a stack trace of Go or Rails, which is not indented.
     case frame
     /// Another line that only occurs inside a stack trace.
     case connective
@@ -28,10 +30,13 @@ enum TraceShape {
         ("During handling of the above exception", .chain),
         ("The above exception was the direct cause", .chain),
         ("Exception in thread ", .exception), ("Unhandled exception. ", .exception),
-        ("Caused by: ", .connective), ("--- End of ", .connective), ("goroutine ", .connective),
+        ("Caused by:", .connective), ("--- End of ", .connective), ("goroutine ", .connective),
         ("created by ", .connective), ("[signal ", .connective), ("exit status ", .connective),
         ("Node.js v", .connective), ("[SQL: ", .connective), ("[parameters: ", .connective),
-        ("(Background on this error", .connective),
+        ("(Background on this error", .connective), ("Stack trace:", .connective),
+        ("[stacktrace]", .connective),
+        ("[previous exception]", .connective), ("\"}", .connective),
+        ("stack backtrace:", .connective), ("note: ", .connective),
     ]
     private static let details = ["DETAIL", "HINT", "STATEMENT", "CONTEXT", "QUERY", "LOCATION"]
     private static let space = UInt8(ascii: " ")
@@ -39,7 +44,7 @@ enum TraceShape {
     private static let colon = UInt8(ascii: ":")
 
     init(_ text: String) {
-        let bytes = text.leadingBytes(200)
+        let bytes = Self.untagged(text.leadingBytes(240))
         guard let first = bytes.first else {
             self = .blank
             return
@@ -48,13 +53,42 @@ enum TraceShape {
             self = .indented
         } else if bytes.count <= 2, "}])^".utf8.contains(first) {
             self = .connective
+        } else if first == UInt8(ascii: "#"), bytes.count > 1, Self.digits.contains(bytes[1]) {
+            self = .connective
+        } else if bytes.starts(with: "thread '".utf8), text.contains(" panicked at ") {
+            self = text.hasSuffix(":") ? .panic : .exception
         } else if Self.isDetail(bytes) {
             self = .detail
         } else if Self.digits.contains(first) {
             self = .numbered
         } else {
-            self = Self.starts.first { bytes.starts(with: $0.0.utf8) }?.1 ?? Self.ofName(bytes)
+            self =
+                Self.starts.first { bytes.starts(with: $0.0.utf8) }?.1 ?? Self.ofRuby(
+                    bytes,
+                    in: text
+                ) ?? Self.ofName(bytes)
         }
+    }
+
+    /// Removes the request ID with which Rails starts each line of a record.
+    private static func untagged(_ bytes: [UInt8]) -> [UInt8] {
+        guard bytes.first == UInt8(ascii: "["), let end = bytes.firstIndex(of: UInt8(ascii: "]")),
+            end > 32,
+            bytes[1..<end].allSatisfy("0123456789abcdef-".utf8.contains)
+        else { return bytes }
+        return Array(bytes[(end + 1)...].drop { $0 == space })
+    }
+
+    /// Reads `cart.rb:10:in 'total'`, which can have an exception after it, and `Name (message):`.
+    private static func ofRuby(_ bytes: [UInt8], in text: String) -> TraceShape? {
+        let words = bytes.split(separator: space, maxSplits: 3)
+        if words.prefix(3).contains(where: { $0.suffix(3).elementsEqual(":in".utf8) }) {
+            return text.hasSuffix("'") ? .frame : .exception
+        }
+        let isType =
+            words.count > 1 && words[1].first == UInt8(ascii: "(")
+            && words[0].count { (UInt8(ascii: "A")...UInt8(ascii: "Z")).contains($0) } > 1
+        return isType && text.hasSuffix("):") ? .exception : nil
     }
 
     /// Whether the line has a label such as `DETAIL:  `, with PostgreSQL's two spaces.
