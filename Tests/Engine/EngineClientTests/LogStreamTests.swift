@@ -84,6 +84,54 @@ import Testing
         #expect(given.texts == ["a", piece + piece + "end", "b"])
     }
 
+    @Test(arguments: [false, true])
+    func `rejoins fragments whose cut character the log driver has replaced`(isTerminal: Bool)
+        throws
+    {
+        let given = Given()
+        let piece = String(repeating: "x", count: 16_382) + "\u{FFFD}\u{FFFD}"
+        let parts = [Self.line(1, piece, end: ""), Self.line(1, "\u{FFFD}end")]
+        try pane(given).feed(frames(parts.flatMap { $0.dropFirst(isTerminal ? 8 : 0) }))
+        #expect(given.texts == [piece + "\u{FFFD}end"])
+    }
+
+    @Test func `the details of a line can have any length`() throws {
+        let given = Given()
+        let details = "A=" + String(repeating: "x", count: 9_000) + "," + Self.details + Self.task
+        try pane(given).feed(frames(Self.frame(1, "2026-11-26T14:10:12Z \(details) one\n")))
+        #expect(given.texts == ["one"])
+    }
+
+    @Test func `a terminal's line that exceeds the limit is delivered in parts`() throws {
+        let given = Given()
+        let pane = try pane(given)
+        var log = LogBytes()
+        pane.feed(
+            log.feed(
+                Array(Self.line(1, String(repeating: "x", count: 5 << 20), end: "").dropFirst(8))
+            )
+        )
+        pane.feed(log.feed(Array("end\r\n".utf8)))
+        #expect(given.texts.map(\.utf8.count) == [5 << 20, 3])
+    }
+
+    @Test(.timeLimit(.minutes(1)))
+    func `a terminal's last line needs no newline, while the stream stays open`() async throws {
+        let lines = [
+            Self.line(1, "one", end: ""),
+            Self.line(2, "two", of: "pfefoqhyyphmcq0s4mlelfnyl", end: ""),
+        ]
+        let engine = try await FakeEngine.start { call in
+            call.location.hasSuffix("/logs") ? .stream(lines.flatMap { $0.dropFirst(8) }) : nil
+        }
+        let session = try await EngineSession.attach(to: engine.target)
+        let service = try #require(await session.snapshot().store.services.first)
+        let first = await session.logs(LogRequest(target: .service(service.id))).first { _ in true }
+        #expect(first?.map(\.text) == ["one", "two"])
+        await session.close()
+        await engine.stop()
+    }
+
     @Test func `a container's last line needs no newline`() throws {
         let given = Given()
         let pane = try pane(given)

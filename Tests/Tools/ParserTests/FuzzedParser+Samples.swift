@@ -97,7 +97,7 @@ extension FuzzedParser {
 
     private static func bytes(_ texts: String...) -> [[UInt8]] { texts.map { Array($0.utf8) } }
 
-    private static func files(in directory: String, ending: String) throws -> [[UInt8]] {
+    static func files(in directory: String, ending: String) throws -> [[UInt8]] {
         let url = URL(filePath: #filePath).deletingLastPathComponent()
             .appending(path: "../../../\(directory)")
         return try FileManager.default.contentsOfDirectory(atPath: url.path).sorted()

@@ -7,7 +7,8 @@ import Testing
 /// Checks the levels and records that the log parser finds.
 ///
 /// A symbol is the initial of a level, `-` for no level, or `+` for a line that continues a record.
-/// The samples are the output of real programs, and their symbols are model-labelled.
+/// The samples are the output of real programs, or come from the source that their first line
+/// names. Their symbols are model-labelled.
 struct LogLevelTests {
     private func symbols(_ lines: [String]) -> [String] {
         LogClassifier.readings(of: lines).map { reading in
@@ -35,6 +36,8 @@ struct LogLevelTests {
         (#"::1 - - [03/Jan/2027:10:00:00 +0000] "GET /ERROR HTTP/1.0" 200 5 "-" "FATAL""#, "I"),
         ("E0103 10:00:00.000001 1 main.go:5] cannot sync", "E"), ("", "-"),
         ("[2027-01-03 10:00:00] app.WARNING: slow [] []", "W"), ("I am here", "-"),
+        (#"{"level":3,"msg":"request"}"#, "-"), (#"{"level":0,"msg":"request failed"}"#, "E"),
+        (#"{"version":"1.1","short_message":"no disk","level":3}"#, "E"),
     ])
     func `a declared level wins over words, and an absent error is none`(
         line: String,
@@ -53,6 +56,30 @@ struct LogLevelTests {
         let lines = ["ERROR failed", "com.acme.Declined: card", "second line", "\tat A.b", "done"]
         #expect(symbols(lines).joined() == "E+++-")
         #expect(symbols(["INFO ready", "com.acme.Cart: started"]).joined() == "I-")
+    }
+
+    @Test(arguments: ["", "[7c1d2e3f-0000-4000-8000-000000000001] "])
+    func `a Rails exception stays with its error, with or without a request ID`(tag: String) {
+        let lines = [
+            "", "ActiveRecord::RecordNotFound (no cart):", "", "app/models/cart.rb:10:in `total'",
+            "Started GET",
+        ]
+        let header = "F, [2027-01-04T10:00:00.000000 #1] FATAL -- : "
+        #expect(symbols([header] + lines.map { tag + $0 }).joined() == "F++++-")
+    }
+
+    @Test(
+        arguments: [
+            ("2027-01-04 10:00:00.123 UTC [1] LOG:  ready", "LOG:  ready"),
+            ("[Mon Jan 04 10:00:00.191008 2027] [core:notice] ready", "[core:notice] ready"),
+            ("1:M 04 Jan 2027 10:00:00.000 * ready", "* ready"),
+            (#"10.0.0.2 - - [04/Jan/2027:10:00:00 +0000] "GET /""#, #""GET /""#),
+            ("ERROR 2027-01-04 10:00:00 3 jobs failed", "ERROR 3 jobs failed"),
+            ("backup at 10:00:00 failed", nil), ("10.0.0.2:5432 refused", nil),
+        ] as [(String, String?)]
+    )
+    func `a timestamp ends where the message starts`(line: String, rest: String?) {
+        #expect(LogTimestamp(line)?.replaced(in: line, by: "") == rest)
     }
 
     @Test func `an excerpt has the error that a long stack trace displaces`() {

@@ -49,7 +49,7 @@ struct MaskedLogTests {
     private func shown(_ line: String, of task: TaskSpec? = nil) -> String {
         let log = MaskedText.lines([line], of: task)
         let excerpt = LogExcerpt(log, limit: 1)
-        return (excerpt.raw + excerpt.lines.map(\.text.string) + [Crash.line(in: log) ?? ""])
+        return (excerpt.raw + excerpt.lines.map(\.text.string) + [ErrorBurst(log).line ?? ""])
             .joined(separator: "\n")
     }
 

@@ -16,12 +16,12 @@ struct ErrorBurst: Sendable {
         let level: LogLevel?
         let isDeclared: Bool
         let second: Int?
-        let hasReason: Bool
+        /// 2 if the text gives a reason, and 1 if it only names what was impossible.
+        let reason: Int
 
         var isError: Bool { level.isAtLeast(.error) }
-        var weight: Int {
-            (hasReason ? 2 : 0) + (ErrorBurst.hasSubject(text) ? 1 : 0) + (isError ? 1 : 0)
-        }
+        var hasReason: Bool { reason > 0 }
+        var weight: Int { reason + (ErrorBurst.hasSubject(text) ? 2 : 0) + (isError ? 1 : 0) }
     }
 
     /// A process has survived an error that more records follow, unless they follow at once.
@@ -37,6 +37,8 @@ struct ErrorBurst: Sendable {
         "out of memory", "allocate", "unknown", "unrecognized", "unexpected", "undefined",
         "invalid", "missing", "required", "wrong", "bad ", "corrupt", "incompatible",
     ]
+
+    private static let attempts = ["cannot ", "can't ", "could not ", "unable to "]
 
     /// The cause, or else the last line, or `nil` for an empty log.
     let line: String?
@@ -68,7 +70,9 @@ struct ErrorBurst: Sendable {
         lines = numbers.map {
             readings[$0].parsed.isStructured ? Self.text(of: log[$0], readings[$0].parsed) : log[$0]
         }
-        known = (lines + log.suffix(4).reversed()).lazy.compactMap(KnownTaskError.matching).first(
+        known = (numbers.map { log[$0] } + log.suffix(4).reversed()).lazy.compactMap(
+            KnownTaskError.matching
+        ).first(
             where: \.isInLog
         )
     }
@@ -94,7 +98,7 @@ struct ErrorBurst: Sendable {
             let (record, next) = (records[index], records[start])
             // The last words of a runtime have no time, and can come hours after the logger's.
             let isSeparate =
-                next.second == nil && next.hasReason && next.isError
+                next.second == nil && next.reason == 2 && next.isError
                 && (record.second != nil || next.numbers.count > 1)
             let isNear =
                 distance(record, records[last]).map { $0 <= longestSeconds }
@@ -103,7 +107,7 @@ struct ErrorBurst: Sendable {
             start = index
         }
         return records[start...last].filter { $0.isError || $0.hasReason }
-            + records[(last + 1)...].filter { $0.hasReason && !$0.isDeclared }
+            + records[(last + 1)...].filter { $0.weight > 0 && !$0.isDeclared }
     }
 
     private static func record(
@@ -147,7 +151,8 @@ struct ErrorBurst: Sendable {
             level: first.level,
             isDeclared: first.parsed.isDeclared,
             second: epoch.map { $0 % 86_400 } ?? LogTimestamp(time)?.secondOfDay,
-            hasReason: isException || reasons.contains(where: lowercased.contains)
+            reason: isException || reasons.contains(where: lowercased.contains)
+                ? 2 : attempts.contains(where: lowercased.contains) ? 1 : 0
         )
     }
 
@@ -162,11 +167,10 @@ struct ErrorBurst: Sendable {
 
     private static func text(of line: String, _ parsed: ParsedLine) -> String {
         var text = LogTimestamp(line)?.replaced(in: line, by: "") ?? line
-        if parsed.isStructured, !parsed.message.isEmpty {
-            let errors = parsed.fields.filter { $0.role == .error }.map(\.value)
-            text =
-                StyledText(sanitizing: ([parsed.message] + errors).joined(separator: ": ")).text
-                .string
+        let parts = ([parsed.message] + parsed.fields.filter { $0.role == .error }.map(\.value))
+            .filter { !$0.isEmpty }
+        if parsed.isStructured, !parts.isEmpty {
+            text = StyledText(sanitizing: parts.joined(separator: ": ")).text.string
         }
         return text.split(separator: " ").joined(separator: " ")
     }

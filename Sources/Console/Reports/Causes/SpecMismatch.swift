@@ -20,10 +20,10 @@ struct SpecMismatch {
     init?(_ burst: ErrorBurst, of spec: TaskSpec, service: String, node: String, in store: Store) {
         for line in burst.lines {
             let words = line.lowercased()
-            if ["permission denied", "not permitted", "accessdenied"].contains(
+            let isDenied = ["permission denied", "not permitted", "accessdenied"].contains(
                 where: words.contains
-            ),
-                let title = Self.access(in: line, of: spec.container, node: node)
+            )
+            if let title = Self.access(in: line, isDenied: isDenied, of: spec.container, node: node)
             {
                 cause = "the container's user has no permission for a file or directory"
                 fix = Fix(title)
@@ -40,20 +40,18 @@ struct SpecMismatch {
         return nil
     }
 
-    private static func access(in line: String, of container: ContainerSpec, node: String)
-        -> LocalizedText?
-    {
+    private static func access(
+        in line: String,
+        isDenied: Bool,
+        of container: ContainerSpec,
+        node: String
+    ) -> LocalizedText? {
         // The path in the error follows that of the program, and has no line number.
         let words = line.split { " \"'`‘’()[]=,:;\\".contains($0) }
-        let paths = words.filter { word in
-            let position = line[word.endIndex...].prefix(2)
-            let isSource =
-                position.first == ":" && position.last?.isNumber == true
-                || line[..<word.startIndex].hasSuffix(" in ")
-                    && line[word.endIndex...].hasPrefix(" on line")
-            return word.hasPrefix("/") && !isSource
+        let path = words.last {
+            $0.hasPrefix("/") && !line[$0.endIndex...].starts(with: #/: ?\d|:? (on )?line\s/#)
         }
-        guard let path = paths.last.map(String.init) else { return nil }
+        guard let path = path.map(String.init) else { return nil }
         let files: [(file: FileTarget?, directory: String, title: LocalizedText)] =
             container.secrets.map {
                 (
@@ -69,13 +67,16 @@ struct SpecMismatch {
             }
         for case (let file?, let directory, let title) in files
         where [file.name, directory + file.name].contains(path) {
-            let isOwn = container.user.prefix { $0 != ":" } == file.uid && file.mode & 0o400 != 0
-            return file.mode & 0o004 == 0 && !isOwn ? title : nil
+            let user = String(container.user.prefix { $0 != ":" })
+            guard file.mode & 0o004 == 0, user != file.uid else { return nil }
+            // Some programs omit the reason, which the spec then has to prove.
+            let isProven = Int(user).map { $0 > 0 } == true && file.mode & 0o040 == 0
+            return isDenied || isProven ? title : nil
         }
         let parts = path.split(separator: "/")
         let mount = container.mounts.filter { parts.starts(with: $0.target.split(separator: "/")) }
             .max { $0.target.count < $1.target.count }
-        guard let mount, !mount.source.isEmpty else { return nil }
+        guard isDenied, let mount, !mount.source.isEmpty else { return nil }
         return mount.kind == .bind
             ? "give the container's user access to \(mount.source) on \(node), which is mounted at \(mount.target)"
             : "give the container's user access to \(path), which is in the volume \(mount.source)"

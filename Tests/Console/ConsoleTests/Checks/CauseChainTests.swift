@@ -24,7 +24,7 @@ struct CauseChainTests {
         cluster.crashes = [:]
         for task in cluster.unreadCrashes(of: FindingList(cluster).listed, at: ClusterBuilder.epoch)
         {
-            let log = logs[task.serviceName].map { [$0] } ?? []
+            let log = logs[task.serviceName]?.split(separator: "\n").map(String.init) ?? []
             cluster.crashes[task.serviceID] = Crash(of: task, log: log, at: ClusterBuilder.epoch)
         }
         return FindingList(cluster)
@@ -115,6 +115,18 @@ struct CauseChainTests {
         #expect(tree.contains(">api") == isLinked)
     }
 
+    @Test(arguments: [
+        ("ERROR no route to db: timed out", true), ("\tat db.connect(Db.java:1)", false),
+    ])
+    mutating func `every error of the burst can link, but a stack frame cannot`(
+        line: String,
+        isLinked: Bool
+    ) throws {
+        try breakDatabase()
+        let log = "ERROR invalid state of 'orders'\n\(line)\nERROR Aborting"
+        #expect(try tree(logs: ["api": log]).contains(">api") == isLinked)
+    }
+
     @Test mutating func `the first problem takes the selection from a note`() throws {
         live.type("6")
         try #require(live.driver.model.selectedProblem != nil)
@@ -197,7 +209,7 @@ struct CauseChainTests {
     ])
     func `shows the last error of a log`(log: String, line: String) {
         let lines = log.split(separator: "\n", omittingEmptySubsequences: false).map(String.init)
-        #expect(Crash.line(in: MaskedText.lines(lines, of: nil)) == line)
+        #expect(ErrorBurst(MaskedText.lines(lines, of: nil)).line == line)
     }
 }
 

@@ -355,3 +355,25 @@ struct LogViewTests {
         #expect(driver.text.contains("line 60 ."))
     }
 }
+
+struct LogRowTests {
+    @Test(arguments: [(40, false, true), (70, false, true), (70, true, false), (160, false, false)])
+    func `a plain line loses its timestamp if it would displace the message`(
+        columns: Int,
+        wraps: Bool,
+        isShort: Bool
+    ) {
+        let message = "FATAL:  the database system is not yet accepting connections"
+        let text = "2027-01-04 10:00:00.123 UTC [71] " + message
+        var buffer = LogBuffer(merges: false)
+        let line = LogLine(
+            moment: .zero,
+            task: TaskID(digits: DemoCluster().web.digits),
+            node: nil,
+            text: text
+        )
+        buffer.add([line], ended: false, at: WallTime(nanoseconds: 0))
+        let rows = LogView(wraps: wraps).rows(of: buffer.entry(at: 0), columns: columns)
+        #expect(rows.map(\.text.string) == [isShort ? "… " + message : text])
+    }
+}

@@ -65,13 +65,13 @@ struct KnownTaskErrorTests {
 
     @Test func `only the last error and the last lines count, and only for entries about logs`() {
         let line: MaskedText = "exec /app: exec format error"
-        #expect(KnownTaskError.matching(log: [line])?.title == "exec format error")
+        #expect(ErrorBurst([line]).known?.title == "exec format error")
         let later = MaskedText.lines((1...10).map { "request \($0)" }, of: nil)
         #expect(
-            KnownTaskError.matching(log: [line] + later.prefix(4))?.title == "exec format error"
+            ErrorBurst([line] + later.prefix(4)).known?.title == "exec format error"
         )
-        #expect(KnownTaskError.matching(log: [line] + later)?.title == nil)
-        #expect(KnownTaskError.matching(log: ["bind: address already in use"])?.title == nil)
+        #expect(ErrorBurst([line] + later).known?.title == nil)
+        #expect(ErrorBurst(["bind: address already in use"]).known?.title == nil)
     }
 
     @Test func `the troubleshooting page lists every entry`() throws {

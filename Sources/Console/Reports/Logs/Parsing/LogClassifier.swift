@@ -160,6 +160,7 @@ package struct LogClassifier: Sendable {
         case (.pythonFrames, .frame), (.pythonFrames, .qualifiedName): return .frames
         case (_, .blank), (_, .connective): return record.stage
         case _ where parsed.isDeclared: return nil
+        case (.exceptionText, .frame): return .frames
         case (_, .frame): return record.stage
         case (.pythonFrames, _): return .frames
         case (.exceptionText, .other), (.exceptionText, .qualifiedName): return .exceptionText

@@ -16,7 +16,7 @@ package struct LogTimestamp {
         let rest = names.indices[(clock + 1)...].dropLast().prefix { index in
             let word = names[index]
             let isMarked = word.contains { "]#+".contains($0) } || names[index + 1].hasPrefix("[")
-            return word == "UTC" || isMarked && !word.contains(where: \.isLetter)
+            return word == "UTC" || word == "GMT" || isMarked && !word.contains(where: \.isLetter)
         }
         let next = rest.endIndex
         guard next < words.count || text.utf8.count <= Self.searchedBytes else { return nil }

@@ -23,6 +23,11 @@ struct PlainLine {
         "error", "fatal", "panic", "fail", "failed", "crit", "critical", "emerg",
     ]
 
+    private static let systemErrors: Set<String> = [
+        "permission denied", "connection refused", "no such file or directory", "no such host",
+        "address already in use", "no space left on device",
+    ]
+
     private let text: String
     private let bytes: [UInt8]
     private var words: [Word] = []
@@ -64,7 +69,7 @@ struct PlainLine {
         } else if let request {
             line.level = request.level
             line.message = request.message
-        } else if hasErrorWord {
+        } else if hasErrorWord || endsWithSystemError {
             line.level = .error
         } else if words.contains(where: { names($0, kind: "Warning") }) {
             line.level = .warning
@@ -82,6 +87,16 @@ struct PlainLine {
             return (Self.errorWords.contains(name) || name == "exception")
                 && !isInPath(word) && !isNegated(index)
         }
+    }
+
+    /// Go's `log.Fatal` and the shell print the system's error without any level.
+    private var endsWithSystemError: Bool {
+        guard let colon = bytes.lastIndex(of: UInt8(ascii: ":")), bytes.count - colon < 30 else {
+            return false
+        }
+        return Self.systemErrors.contains(
+            String(decoding: bytes[colon...].dropFirst(2), as: UTF8.self).lowercased()
+        )
     }
 
     // MARK: - Declared levels
