@@ -57,7 +57,7 @@ extension Measurement {
             + #""status":200,"duration":{{number 1-900}},"msg":"request completed"}"#
         let rule = "burst: 100000, gap: 100us, line: '\(line)'"
         let text =
-            "images: {skep/logburst: {logs: [{start: 0.5s, \(rule)}, {every: 10m, \(rule)}]}}"
+            "images: {skep/logburst: {tags: [latest], logs: [{start: 0.5s, \(rule)}, {every: 10m, \(rule)}]}}"
         let catalog = try ImageCatalogFile.parse(text, file: "bench")
         return try figures("logs-json", subject, catalog: catalog, options: ["--level", "info"])
     }

@@ -16,8 +16,16 @@ struct ErrorBurst: Sendable {
         let level: LogLevel?
         let isDeclared: Bool
         let second: Int?
+        let isException: Bool
+
         /// 2 if the text gives a reason, and 1 if it only names what was impossible.
-        let reason: Int
+        var reason: Int {
+            let words = text.lowercased()
+            // An exception is a reason, unless it only reports that something else has failed.
+            if isException, !words.contains("fail"), !words.contains("exit") { return 2 }
+            if reasons.contains(where: words.contains) { return 2 }
+            return attempts.contains(where: words.contains) ? 1 : 0
+        }
 
         var isError: Bool { level.isAtLeast(.error) }
         var hasReason: Bool { reason > 0 }
@@ -29,6 +37,7 @@ struct ErrorBurst: Sendable {
     private static let longestSeconds = 10
     /// The largest distance in records between two errors of a burst.
     private static let largestStep = 3
+    private static let longestBurst = 30
     private static let longestLine = 240
     /// The wording of the system's errors, and of input that a program rejects.
     private static let reasons = [
@@ -70,11 +79,8 @@ struct ErrorBurst: Sendable {
         lines = numbers.map {
             readings[$0].parsed.isStructured ? Self.text(of: log[$0], readings[$0].parsed) : log[$0]
         }
-        known = (numbers.map { log[$0] } + log.suffix(4).reversed()).lazy.compactMap(
-            KnownTaskError.matching
-        ).first(
-            where: \.isInLog
-        )
+        let candidates = numbers.map { log[$0] } + log.suffix(4).reversed()
+        known = candidates.lazy.compactMap(KnownTaskError.matching).first(where: \.isInLog)
     }
 
     private static func burst(in records: [Record]) -> [Record] {
@@ -93,9 +99,10 @@ struct ErrorBurst: Sendable {
         }
         guard let last = error ?? unmarked else { return [] }
         var start = last
-        for index in (0..<last).reversed() where records[index].isError || records[index].hasReason
-        {
+        for index in (0..<last).suffix(longestBurst).reversed() {
             let (record, next) = (records[index], records[start])
+            guard start - index <= largestStep else { break }
+            guard record.isError || record.hasReason else { continue }
             // The last words of a runtime have no time, and can come hours after the logger's.
             let isSeparate =
                 next.second == nil && next.reason == 2 && next.isError
@@ -103,7 +110,7 @@ struct ErrorBurst: Sendable {
             let isNear =
                 distance(record, records[last]).map { $0 <= longestSeconds }
                 ?? (last - index < recentRecords)
-            guard start - index <= largestStep, isNear, !isSeparate else { break }
+            guard isNear, !isSeparate else { break }
             start = index
         }
         return records[start...last].filter { $0.isError || $0.hasReason }
@@ -135,12 +142,8 @@ struct ErrorBurst: Sendable {
             text += " (\(outer))"
         }
         let first = readings[numbers[0]]
-        let lowercased = text.lowercased()
-        // An exception is a reason, unless it only reports that something else has failed.
-        let isException =
-            (chain != [numbers[0]] || TraceShape(log[numbers[0]]) == .exception)
-            && !lowercased.contains("fail") && !lowercased.contains("exit")
-        let time = first.parsed.fields.first { $0.role == .time }?.value ?? log[numbers[0]]
+        let field = first.parsed.fields.first { $0.role == .time }
+        let time = field?.value ?? log[numbers[0]]
         let epoch = Double(time).flatMap {
             Int(exactly: ($0 > 1e11 ? $0 / 1_000 : $0).rounded(.down))
         }
@@ -150,9 +153,11 @@ struct ErrorBurst: Sendable {
             text: text,
             level: first.level,
             isDeclared: first.parsed.isDeclared,
-            second: epoch.map { $0 % 86_400 } ?? LogTimestamp(time)?.secondOfDay,
-            reason: isException || reasons.contains(where: lowercased.contains)
-                ? 2 : attempts.contains(where: lowercased.contains) ? 1 : 0
+            second: epoch.map { $0 % 86_400 }
+                ?? (field == nil
+                    ? LogTimestamp(time)?.secondOfDay
+                    : LogTimestamp.second(in: ArraySlice(time.utf8))),
+            isException: chain != [numbers[0]] || TraceShape(log[numbers[0]]) == .exception
         )
     }
 

@@ -9,9 +9,8 @@ struct SpecMismatch {
     /// The default ports of servers, by their image's name.
     private static let ports: [String: UInt32] = [
         "postgres": 5432, "postgresql": 5432, "postgis": 5432, "mysql": 3306, "mariadb": 3306,
-        "redis": 6379,
-        "valkey": 6379, "mongo": 27017, "mongodb": 27017, "rabbitmq": 5672, "memcached": 11211,
-        "elasticsearch": 9200,
+        "redis": 6379, "valkey": 6379, "mongo": 27017, "mongodb": 27017, "rabbitmq": 5672,
+        "memcached": 11211, "elasticsearch": 9200,
     ]
 
     let cause: LocalizedText

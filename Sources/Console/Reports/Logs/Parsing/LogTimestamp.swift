@@ -18,11 +18,8 @@ package struct LogTimestamp {
             let isMarked = word.contains { "]#+".contains($0) } || names[index + 1].hasPrefix("[")
             return word == "UTC" || word == "GMT" || isMarked && !word.contains(where: \.isLetter)
         }
-        let next = rest.endIndex
-        guard next < words.count || text.utf8.count <= Self.searchedBytes else { return nil }
-        range =
-            words[first]
-            .startIndex..<(next < words.count ? words[next].startIndex : text.utf8.count)
+        guard rest.endIndex < words.count else { return nil }
+        range = words[first].startIndex..<words[rest.endIndex].startIndex
         secondOfDay = second
     }
 
@@ -39,7 +36,7 @@ package struct LogTimestamp {
     }
 
     /// Reads `10:00` or `10:00:59`.
-    private static func second(in word: ArraySlice<UInt8>) -> Int? {
+    static func second(in word: ArraySlice<UInt8>) -> Int? {
         let digits = UInt8(ascii: "0")...UInt8(ascii: "9")
         let numbers = word.split { !digits.contains($0) }
         for start in numbers.indices {
