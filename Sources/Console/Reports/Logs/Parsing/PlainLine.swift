@@ -23,6 +23,11 @@ struct PlainLine {
         "error", "fatal", "panic", "fail", "failed", "crit", "critical", "emerg",
     ]
 
+    private static let systemErrors: Set<String> = [
+        "permission denied", "connection refused", "no such file or directory", "no such host",
+        "address already in use", "no space left on device",
+    ]
+
     private let text: String
     private let bytes: [UInt8]
     private var words: [Word] = []
@@ -58,13 +63,13 @@ struct PlainLine {
         // The path and the user agent of a request can contain any word.
         if let (level, end) = redisLevel ?? declaredLevel(before: request?.start ?? bytes.count) {
             let start = bytes[end...].firstIndex { !":]>|- \t".utf8.contains($0) } ?? bytes.count
-            line.level = level
+            line.level = max(level, phpLevel ?? level)
             line.isDeclared = true
             line.message = String(decoding: text.utf8.dropFirst(start), as: UTF8.self)
         } else if let request {
             line.level = request.level
             line.message = request.message
-        } else if hasErrorWord {
+        } else if hasErrorWord || endsWithSystemError {
             line.level = .error
         } else if words.contains(where: { names($0, kind: "Warning") }) {
             line.level = .warning
@@ -84,6 +89,16 @@ struct PlainLine {
         }
     }
 
+    /// Go's `log.Fatal` and the shell print the system's error without any level.
+    private var endsWithSystemError: Bool {
+        guard let colon = bytes.lastIndex(of: UInt8(ascii: ":")), bytes.count - colon < 30 else {
+            return false
+        }
+        return Self.systemErrors.contains(
+            String(decoding: bytes[colon...].dropFirst(2), as: UTF8.self).lowercased()
+        )
+    }
+
     // MARK: - Declared levels
 
     /// The level of a line such as `1:M 03 Jan 2027 10:00:00.000 # text`, and the end of its symbol.
@@ -97,9 +112,22 @@ struct PlainLine {
         switch self[symbol] {
         case ".", "-": return (.debug, symbol + 1)
         case "*": return (.info, symbol + 1)
-        case "#": return (.warning, symbol + 1)
+        case "#":
+            // Redis has no level above this one.
+            let isError = hasErrorWord && words.count > 9 && name(of: words[9]) != "warning"
+            return (isError ? .error : .warning, symbol + 1)
         default: return nil
         }
+    }
+
+    /// The level of a script's error, which PHP-FPM passes on as a notice or a warning of its own.
+    private var phpLevel: LogLevel? {
+        let start = words.indices.dropLast(2).last {
+            bytes[words[$0].range].elementsEqual("PHP".utf8)
+        }
+        guard let start else { return nil }
+        let names = words[start + 1...start + 2].map(name)
+        return names[1] == "error" ? .error : names[0] == "warning" ? .warning : nil
     }
 
     private func declaredLevel(before end: Int) -> (LogLevel, Int)? {
