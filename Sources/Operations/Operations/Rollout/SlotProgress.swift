@@ -1,5 +1,6 @@
 package import Basics
 package import SwarmModel
+import SwarmStore
 
 /// The details of a task in a rollout, kept even after Swarm deletes the task.
 package struct TaskSummary: Hashable, Sendable {
