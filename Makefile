@@ -1,7 +1,7 @@
 .DEFAULT_GOAL := help
 .PHONY: help lab lab-down lab-test contract contract-fuzz simulate agreement simulate-flaws simulate-nightly deps fuzz
 .PHONY: fuzz-parsers build-tests build-all test-system test-sockets test-agreement test-real test-smoke
-.PHONY: test-nightly test-undo robustness robustness-cluster random-user
+.PHONY: test-nightly test-undo sequences robustness robustness-cluster random-user
 .PHONY: run demo build casts screenshot test unit lint format golden screens bench clean
 
 # Color diagnostics are a compiler flag, so without this, piping the output would trigger a full rebuild.
@@ -33,6 +33,10 @@ ROBUSTNESS := exec .build/release/skep-simulate robustness $(SKEP) $(if $(HISTOR
     $(if $(SCENARIO),--scenario '$(SCENARIO)')
 # Sends new registry credentials to a database that skep has pinned before, which the first seeds do not.
 NEW_LOGIN := simulated 5 159; cache remove.stack after none none cancel; web deploy.unchanged after none none cancel
+# Options for `make sequences`.
+LENGTH ?= 2
+SLICE ?=
+SEQUENCE ?=
 FUZZ_SECONDS ?= 600
 FUZZER := .build-fuzz/release/ParserFuzzer
 CORPUS := .build-fuzz/corpus
@@ -114,12 +118,13 @@ build-all: deps
 test: build-tests lint unit ## run lint, the in-process suites, the compatibility tests and a few journeys (no Docker)
 	@Tests/run.sh --filter '$(QUICK)' $(FEW)
 
-test-system: build-all ## test sockets, terminals, agreement and robustness (needs the docker CLI)
+test-system: build-all ## test sockets, terminals, agreement, pairs of actions and robustness (needs the docker CLI)
 	@docker stack deploy --help | grep -q -- --detach || { \
 	    echo "The tests compare skep with docker CLI 26 or later: see https://docs.docker.com/engine/install/"; exit 1; }
 	Tests/run.sh --filter '$(CLASSROOM)' --no-parallel
 	$(MAKE) -j2 test-sockets test-agreement
-	$(MAKE) robustness SEEDS=1..4
+	$(MAKE) sequences
+	$(MAKE) robustness SEEDS=1..2
 	$(MAKE) robustness SCENARIO='$(NEW_LOGIN)'
 	$(MAKE) random-user SEEDS=1..8
 
@@ -130,10 +135,11 @@ test-smoke: build-all ## test one real engine, and the console's main keys on th
 	Tests/run.sh --filter ^ContractTests.SmokeTests
 	LAB_ENGINE=$${LAB_ENGINE:-installed} Tests/run.sh --filter '$(MAIN_KEYS)'
 
-test-nightly: build-all ## run the long randomized tests, the fuzzer and more seeds of robustness (needs the docker CLI)
+test-nightly: build-all ## run the long randomized tests, the fuzzer, triples of actions and more seeds of robustness (needs the docker CLI)
 	Tests/run.sh --filter '$(LONG)' --skip UndoRuleTests
 	.build/release/skep-simulate --steps $(STEPS) --seeds $(SEEDS)
-	$(MAKE) robustness SEEDS=5..30
+	$(MAKE) sequences LENGTH=3
+	$(MAKE) robustness SEEDS=3..30
 	$(MAKE) robustness SEEDS=1..10 HISTORIES=1
 
 test-undo: build-all ## compare the undo of every history of up to four actions with its model
@@ -165,6 +171,11 @@ agreement: build ## compare dialogs, dry runs and exit codes with the outcomes (
 robustness: build ## check the guarantees under overlapping operations (SEEDS=200, SEED=17, HISTORIES=1, ENGINE=real, SKEP=path)
 	@$(BUILD) --product skep-simulate
 	@$(ROBUSTNESS) --engine $(ENGINE) $(if $(EXPECTED),--expected $(EXPECTED)) $(if $(SEED),--seed $(SEED),--seeds $(SEEDS))
+
+sequences: deps ## play every short sequence of actions in process (LENGTH=2, SLICE=database, SEQUENCE='web new; crash undo')
+	@$(BUILD) --product skep-simulate
+	@.build/release/skep-simulate sequences --length $(LENGTH) --expected Tools/FuzzCommand/Sequences/expected-failures.txt \
+	    $(if $(SLICE),--slice '$(SLICE)') $(if $(SEQUENCE),--sequence '$(SEQUENCE)')
 
 robustness-cluster: build ## start the cluster of a robustness scenario, to reproduce a failure by hand (SCENARIO=text)
 	@$(BUILD) --product skep-simulate

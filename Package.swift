@@ -277,10 +277,12 @@ let tools: [Target] = [
         exclude: ["Robustness/expected-failures.txt"],
         swiftSettings: house
     ),
-    executable(
-        "FuzzCommand",
-        ["Agreement", "ClusterFuzzer", argumentParser],
-        path: "Tools/FuzzCommand"
+    .executableTarget(
+        name: "FuzzCommand",
+        dependencies: ["Agreement", "CLI", "ClusterFuzzer", argumentParser],
+        path: "Tools/FuzzCommand",
+        exclude: ["Sequences/expected-failures.txt"],
+        swiftSettings: house
     ),
     executable("CastCommand", ["JourneyKit", argumentParser], path: "Tools/CastCommand"),
     executable("ScreenReview", ["Theming", "ProgramKit", "ScreenKit"], path: "Tools/ScreenReview"),

@@ -24,6 +24,7 @@ struct RobustnessRun {
             print("\(isExpected(finding) ? "Expected failure" : "FAILED") \(finding.report)")
         }
         for error in result.errors { print("FAILED to run: \(error)") }
+        print(CheckTally.report)
         return result.errors.isEmpty && result.findings.allSatisfy(isExpected)
     }
 
@@ -53,6 +54,8 @@ struct RobustnessRun {
             return result
         }
         if RunInterruption.isRequested { return false }
+        // The replays below would add to the counts.
+        print(CheckTally.report)
         let findings = zip(seeds, results).flatMap { seed, result in
             result.findings.map { (seed: seed, finding: $0) }
         }

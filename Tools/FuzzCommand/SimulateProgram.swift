@@ -9,7 +9,7 @@ struct SimulateProgram: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "skep-simulate",
         abstract: "Test simulated clusters with random requests and faults.",
-        subcommands: [RobustnessCommand.self, RandomUserCommand.self]
+        subcommands: [RobustnessCommand.self, SequencesCommand.self, RandomUserCommand.self]
     )
 
     @OptionGroup var selection: SeedOptions

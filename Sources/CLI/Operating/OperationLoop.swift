@@ -80,7 +80,9 @@ struct OperationLoop<Work: ClusterOperation> {
                 await perform($0, work)
             }
             let canContinue = !commands.isEmpty && !runner.awaitsResult
-            if !runner.isOver, !canContinue { await pause(interval ?? snapshot.pollingInterval) }
+            if !runner.isOver, !canContinue {
+                await StepPause.wait(interval ?? snapshot.pollingInterval, !runner.effects.isEmpty)
+            }
         } while !runner.isOver
         await effects.stop()
         if let interruption { throw interruption }
@@ -121,6 +123,15 @@ struct OperationLoop<Work: ClusterOperation> {
         }
         guard abandonsRequests, !Task.isCancelled else { return await requests.value }
         return await requests.valueUnlessCanceled ?? commands.map { _ in .failure(.canceled) }
+    }
+}
+
+/// The pause between two steps of an operation, in which a test can advance a simulated clock instead.
+enum StepPause {
+    @TaskLocal static var wait: @Sendable (Duration, _ hasEffects: Bool) async -> Void = {
+        time,
+        _ in
+        await pause(time)
     }
 }
 

@@ -1,150 +1,70 @@
-/// The rule for the undo of a stack, written without any of skep's code.
+/// What a user wants from an undo: the last release that the test has seen working, or a refusal.
 ///
-/// A release is a tag, and only the tag `crash` fails.
+/// It knows nothing about deployments or about skep's rule.
 package struct UndoModel: Sendable {
-    package struct Service: Hashable, Sendable {
-        package var tag: String
-        package var replicas: Int
+    /// The image tag of each service.
+    package typealias Stack = [String: String]
 
-        package init(tag: String, replicas: Int = 1) {
-            self.tag = tag
-            self.replicas = replicas
-        }
+    package enum Fault: Equatable, Sendable {
+        /// The service has a release that has never worked, or that was undone before.
+        case badRelease(service: String)
+        /// The service has skipped a release that worked.
+        case tooFar(service: String, skipped: String)
+        /// The stack has never had these releases at the same time.
+        case newCombination
     }
 
-    package typealias Stack = [String: Service]
-
-    package struct Prediction: Sendable {
-        /// The stack after the undo, which is the live one if the undo must refuse.
-        package let stack: Stack
-        /// Whether skep depends on Swarm's short history, and so may ask instead.
-        package let involvesOtherClient: Bool
-        fileprivate let count: Int
-    }
-
-    private enum Action { case deployment, undo }
-
-    private struct Entry {
-        let before: Stack
-        let sent: Stack
-        let isRecorded: Bool
-        let isComplete: Bool
-        /// Whether skep deployed it, and Swarm rolled one of its releases back.
-        let isAttempt: Bool
-        /// The services whose release the next deployment replaced before it had run.
-        var overtaken: Set<String> = []
-
-        var released: [String] { sent.keys.filter { sent[$0]?.tag != before[$0]?.tag } }
-
-        var hasFailed: Bool {
-            !isComplete || !overtaken.isEmpty
-                || sent.contains { name, service in
-                    service.tag == "crash" && before[name]?.tag != "crash"
-                }
-        }
-    }
-
-    /// The entries that are in effect, after a first deployment that worked.
-    private var entries: [Entry] = []
-    /// The action that the services have yet to converge on.
-    private var running: Action?
-    /// Whether the newest deployment has failed, and has rolled itself back.
-    private var isRolledBack = false
+    /// The releases of each service that have worked and were not undone, oldest first.
+    private var worked: [String: [String]] = [:]
+    private var combinations: Set<Stack> = []
 
     package init() {}
 
-    package var isEmpty: Bool { entries.isEmpty }
-
-    /// Adds a deployment, where `sent` has only the changes that the engine accepted.
-    package mutating func deploy(
-        from before: Stack,
-        to sent: Stack,
-        isRecorded: Bool,
-        isComplete: Bool = true,
-        isRolledBackBySwarm: Bool = false
-    ) {
-        let entry = Entry(
-            before: before,
-            sent: sent,
-            isRecorded: isRecorded,
-            isComplete: isComplete,
-            isAttempt: isRecorded && isRolledBackBySwarm
-        )
-        if running == .deployment, let last = entries.indices.last {
-            entries[last].overtaken = Set(entries[last].released).intersection(entry.released)
+    /// Records a stack, in which all replicas of the `working` services run their release.
+    package mutating func observe(_ stack: Stack, working: some Sequence<String>) {
+        combinations.insert(stack)
+        for name in working {
+            guard let tag = stack[name], worked[name]?.last != tag else { continue }
+            worked[name, default: []].append(tag)
         }
-        entries.append(entry)
-        running = .deployment
-        isRolledBack = false
     }
 
-    /// Adds a deployment that fails and rolls itself back.
-    package mutating func deployAndRollBack() { isRolledBack = true }
-
-    /// Ends the last action, so that the next one does not overlap with it.
-    package mutating func converge() { running = nil }
-
-    /// An undo takes the newest entry, and the failed entries directly before it.
-    ///
-    /// An entry has also failed if it ran with a crashing release that the undo must skip. The undo
-    /// changes nothing during a rollback, after an automatic one, or if a service would skip a
-    /// release that worked. The releases of a single attempt do not count.
-    package func predictUndo(of live: Stack) -> Prediction {
-        let unchanged = Prediction(stack: live, involvesOtherClient: false, count: 0)
-        if running == .undo || isRolledBack { return unchanged }
-        var taken: [Entry] = []
-        var stack = live
-        var skipped: [String] = []
-        for entry in entries.reversed() {
-            guard taken.isEmpty || entry.hasFailed || skipped.contains(where: hasWorked) else {
-                break
-            }
-            taken.append(entry)
-            Self.revert(entry, in: &stack)
-            skipped = stack.keys.filter { stack[$0]?.tag == "crash" && live[$0]?.tag != "crash" }
-        }
-        guard skipped.isEmpty else { return unchanged }
-        // Undoing another client's entry never removes a service.
-        for (name, service) in live where stack[name] == nil {
-            let creator = taken.first { $0.before[name] == nil }
-            if creator?.isRecorded == false || taken.first?.isRecorded == false {
-                stack[name] = service
-            }
-        }
-        let hasOneFailure = taken.count(where: \.hasFailed) == 1
-        for entry in taken where !(entry.isAttempt && hasOneFailure) {
-            for name in entry.released where !entry.overtaken.contains(name) && live[name] != nil {
-                let kept = ["crash", live[name]?.tag, stack[name]?.tag]
-                if !kept.contains(entry.sent[name]?.tag) { return unchanged }
-            }
-        }
-        let needsOtherClient =
-            taken.contains { !$0.isRecorded } || entries.contains { !$0.isRecorded && $0.hasFailed }
-        return Prediction(stack: stack, involvesOtherClient: needsOtherClient, count: taken.count)
+    package func lastGoodRelease(of name: String, before tag: String?) -> String? {
+        worked[name]?.last { $0 != tag }
     }
 
-    package mutating func undo(as prediction: Prediction) {
-        guard prediction.count > 0 else { return }
-        entries.removeLast(prediction.count)
-        running = .undo
-    }
-
-    private func hasWorked(_ name: String) -> Bool {
-        entries.compactMap { $0.before[name]?.tag }.contains { $0 != "crash" }
-    }
-
-    /// Restores each value that is still what the entry sent.
-    private static func revert(_ entry: Entry, in stack: inout Stack) {
-        for (name, before) in entry.before {
-            guard let sent = entry.sent[name] else {
-                stack[name] = stack[name] ?? before
-                continue
+    /// Judges an undo of some services. A refusal changes nothing, and so is never a fault.
+    package func fault(from before: Stack, to after: Stack) -> Fault? {
+        for (name, tag) in after.sorted(by: <) where tag != before[name] {
+            guard worked[name]?.contains(tag) == true,
+                let good = lastGoodRelease(of: name, before: before[name])
+            else {
+                return .badRelease(service: name)
             }
-            if stack[name]?.tag == sent.tag { stack[name]?.tag = before.tag }
-            if stack[name]?.replicas == sent.replicas { stack[name]?.replicas = before.replicas }
+            if tag != good { return .tooFar(service: name, skipped: good) }
         }
-        for (name, sent) in entry.sent where entry.before[name] == nil {
-            if stack[name]?.tag == sent.tag { stack[name] = nil }
+        return nil
+    }
+
+    /// Judges the undo of a stack, which is all or nothing apart from added services.
+    package func stackFault(from before: Stack, to after: Stack) -> Fault? {
+        let isKnown = combinations.contains { known in
+            after.allSatisfy { name, tag in known[name] == nil || known[name] == tag }
+        }
+        return fault(from: before, to: after)
+            ?? (isKnown || before == after ? nil : .newCombination)
+    }
+
+    /// Forgets the undone releases, because another undo goes further back.
+    package mutating func undo(from before: Stack, to after: Stack) {
+        for (name, tag) in before where after[name] != tag {
+            var releases = worked[name] ?? []
+            if let restored = releases.lastIndex(where: { $0 == after[name] }) {
+                releases.removeSubrange((restored + 1)...)
+            } else if releases.last == tag {
+                releases.removeLast()
+            }
+            worked[name] = releases
         }
     }
 }

@@ -70,23 +70,45 @@ struct UndoRuleTests {
         }
     }
 
+    private struct ServiceState: Equatable {
+        var tag: String
+        var replicas = 1
+    }
+
+    private typealias Stack = [String: ServiceState]
+
     private struct History {
         private var cluster: TestCluster
         private var model = UndoModel()
         private var actions: [Action] = []
+        /// One bad release is undone once, so an undo changes nothing in these two states (G2).
+        private var isUndoing = false
+        private var hasRolledItselfBack = false
+        /// The stack before the last action, if the undo of that action has no reason to refuse.
+        private var routineTarget: Stack?
 
         init() throws {
             cluster = try TestCluster(workers: 1)
             try cluster.set(.drain, of: "node1")
-            let first = UndoModel.Service(tag: "0")
+            let first = ServiceState(tag: "0")
             try cluster.deploy(request(["api": first, "cache": first, "web": first]))
             cluster.run(.seconds(120))
+            observe()
         }
 
-        private var live: UndoModel.Stack {
+        private mutating func observe() {
+            let working = live.filter { name, service in
+                service.tag != "crash"
+                    && cluster.images("s_" + name)
+                        == Array(repeating: "plain:" + service.tag, count: service.replicas)
+            }
+            model.observe(live.mapValues(\.tag), working: working.keys)
+        }
+
+        private var live: Stack {
             let services = cluster.world.store.services.map { service in
                 let tag = service.spec.task.container.image.trimmingPrefix("plain:")
-                let state = UndoModel.Service(
+                let state = ServiceState(
                     tag: String(tag),
                     replicas: Int(service.spec.mode.replicas ?? 0)
                 )
@@ -109,6 +131,16 @@ struct UndoRuleTests {
         }
 
         mutating func play(_ action: Action) throws {
+            let isClean = Set(actions).isSubset(of: [
+                .deploy, .prune, .docker, .scale, .election, .undo,
+            ])
+            let before = live
+            defer {
+                let isDeployment = [.deploy, .prune, .docker, .crash, .rejected, .killed].contains(
+                    action
+                )
+                routineTarget = isClean && isDeployment ? before : nil
+            }
             actions.append(action)
             switch action {
             case .scale:
@@ -128,11 +160,13 @@ struct UndoRuleTests {
             }
             cluster.run(.seconds(130))
             if actions.dropLast().last == .startUndo { try cluster.superviseAll(1) }
-            model.converge()
+            isUndoing = false
+            observe()
         }
 
         private mutating func deployAtomically() throws {
             cluster.run(.seconds(130))
+            observe()
             let before = live
             // The rollback would also repair a service that was already failing.
             guard before["web"]?.tag != "crash" else { return }
@@ -143,7 +177,7 @@ struct UndoRuleTests {
             request.rollout.isAtomic = true
             cluster.run(try cluster.deployment(of: request))
             try #require(live == before, "\(actions)")
-            model.deployAndRollBack()
+            hasRolledItselfBack = true
         }
 
         private mutating func deploy(_ action: Action) throws {
@@ -154,7 +188,7 @@ struct UndoRuleTests {
             file["web"]?.tag = [.crash, .dockerCrash].contains(action) ? "crash" : tag
             if action == .deploy { file["api"]?.replicas = 2 }
             if action == .prune || action == .rejected {
-                file["cache"] = before["cache"] == nil ? UndoModel.Service(tag: tag) : nil
+                file["cache"] = before["cache"] == nil ? ServiceState(tag: tag) : nil
             }
             let isRecorded = action != .docker && action != .dockerCrash
             if isRecorded {
@@ -171,30 +205,39 @@ struct UndoRuleTests {
             let isComplete = action != .killed && action != .rejected
             if !isComplete { file["web"] = before["web"] }
             try #require(live == file, "\(actions)")
-            model.deploy(from: before, to: file, isRecorded: isRecorded, isComplete: isComplete)
+            (isUndoing, hasRolledItselfBack) = (false, false)
         }
 
         mutating func undo() throws {
-            let prediction = model.predictUndo(of: live)
-            guard let undo = try? cluster.undo() else {
-                // A crash loop erases what docker did, and skep then asks (G2).
-                let mayAsk = prediction.involvesOtherClient && actions.contains(.dockerCrash)
-                try #require(
-                    prediction.stack == live || mayAsk,
-                    "\(actions): \(cluster.undoRejection)"
-                )
-                return
+            let before = live
+            if let undo = try? cluster.undo() {
+                try cluster.complete(undo)
+                // Only a crash loop erases what docker did.
+                if undo.rollback?.target.uncertain.isEmpty == false {
+                    try #require(
+                        before["web"]?.tag == "crash" && actions.contains(.dockerCrash),
+                        "\(actions)"
+                    )
+                }
             }
-            let isFailing = live["web"]?.tag == "crash"
-            try cluster.complete(undo)
-            if undo.rollback?.target.uncertain.isEmpty == false {
-                try #require(isFailing && actions.contains(.dockerCrash), "\(actions)")
+            let (old, new) = (before.mapValues(\.tag), live.mapValues(\.tag))
+            try #require(
+                model.stackFault(from: old, to: new) == nil,
+                "\(actions): \(old) became \(new)"
+            )
+            if let routineTarget {
+                try #require(live == routineTarget, "\(actions): \(cluster.undoRejection)")
             }
-            try #require(live == prediction.stack, "\(actions)")
-            model.undo(as: prediction)
+            if isUndoing || hasRolledItselfBack { try #require(live == before, "\(actions)") }
+            // Only a scale sets more than two replicas (G9).
+            if let count = before["api"]?.replicas, count > 2 {
+                try #require(live["api"]?.replicas == count, "\(actions)")
+            }
+            model.undo(from: old, to: new)
+            if live != before { isUndoing = true }
         }
 
-        private func request(_ stack: UndoModel.Stack) throws -> StackRequest {
+        private func request(_ stack: Stack) throws -> StackRequest {
             let services = stack.map { name, service in
                 "\(name): {image: 'plain:\(service.tag)', deploy: {replicas: \(service.replicas), restart_policy: {delay: 15s}}}"
             }

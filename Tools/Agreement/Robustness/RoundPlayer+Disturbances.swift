@@ -50,6 +50,7 @@ extension RoundPlayer {
         // The spare swarm has the hostnames of a simulated cluster, and so lacks the lab's nodes.
         let accept = setting.speed > 1 ? "" : " --accept data"
         let restore = try runner.perform("skep restore -H \(spare) backup.tar" + accept)
+        CheckTally.count(.restoreFails)
         guard restore.exitCode == 0 else {
             throw GuaranteeViolation(.restoreFails, by: step, restore.lastError)
         }

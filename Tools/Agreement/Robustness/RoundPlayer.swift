@@ -36,6 +36,10 @@ final class RoundPlayer {
         aim(keepingNode: true)
         let overlap = round.overlap
         let step = pinning(round.first.step(&setting), races: overlap == .race)
+        if overlap == .race, let second = round.second {
+            var later = setting
+            runner.racerWarnings = try runner.warnings(of: second.step(&later))
+        }
         let canPause = overlap.pauses && step.subcommand != nil
         let first = try runner.start(
             step,

@@ -9,6 +9,8 @@ final class RunningStep {
     private var code: Int32?
 
     var dryRunCode: Int32?
+    /// The warnings of the step's preview.
+    var warnings: [TypedWarning] = []
     /// The writes to services and nodes that the engine accepted while it ran.
     var writeCount = 0
     /// The subject's image and its good releases when the step began.
@@ -63,10 +65,14 @@ final class RunningStep {
     var output: String { text(".err") + text(".out") }
     var lastError: String { String(text(".err").split(separator: "\n").last ?? "") }
 
-    /// These commands run with `-q`, so their stderr has only warnings and errors.
-    func hasWarned(about service: ShopService, naming risks: String...) -> Bool {
-        let lines = text(".err").split(separator: "\n").filter { $0.contains(service.name) }
-        return step.has(.actsLikeDocker)
-            && lines.contains { line in risks.contains { line.contains($0) } }
+    var standardOutput: String { text(".out") }
+
+    /// Whether the step acts like docker, and has warned about this harm.
+    ///
+    /// The kind of the warning comes from the preview's JSON. These commands run with `-q`, so their
+    /// stderr has only warnings and errors.
+    func hasWarned(of check: GuaranteeViolation.Check, to service: ShopService) -> Bool {
+        warnings.contains { $0.predicts(check, of: service.name) }
+            && text(".err").contains(service.name)
     }
 }

@@ -13,6 +13,8 @@ final class StepRunner {
     private(set) var violations: [(violation: GuaranteeViolation, script: [String])] = []
     /// Whether the judge observes the cluster, which blocks while there is no quorum.
     var isWatching = true
+    /// The warnings of the second step of a race, whose preview must run before the first step starts.
+    var racerWarnings: [TypedWarning] = []
     private let screen: ScreenJudge
     private var processes: [RunningStep] = []
     private var suspended: RunningStep?
@@ -75,6 +77,7 @@ final class StepRunner {
         if let dryRun = step.dryRun, other == nil {
             running.dryRunCode = try perform(dryRun, isRecorded: false).exitCode
         }
+        running.warnings = other == nil ? try warnings(of: step) : racerWarnings
         if let write { try perform("echo \(write) >pause-at") }
         try judge.observe()
         other?.hasRaced = true
@@ -84,6 +87,17 @@ final class StepRunner {
         record(step.command + (name.map { " & \($0)=$!" } ?? ""))
         try running.start(in: shell)
         return running
+    }
+
+    func warnings(of step: ShellStep) throws -> [TypedWarning] {
+        guard let preview = step.preview else { return [] }
+        let running = try launch(preview, isRecorded: false)
+        guard try watch(for: .seconds(240), until: { running.exitCode != nil }) else {
+            throw ProgramError("the command did not end: \(preview)")
+        }
+        let warnings = TypedWarning.all(in: running.standardOutput)
+        trace += warnings.map { "    \($0.kind): \($0.message)" }
+        return warnings
     }
 
     /// Waits until the relay has suspended the step, and returns `false` if it ends first.

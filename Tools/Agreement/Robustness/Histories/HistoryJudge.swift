@@ -1,3 +1,4 @@
+import SwarmModel
 import Basics
 import UndoKit
 
@@ -11,10 +12,19 @@ struct HistoryJudge {
         let before: ObservedCluster
         let after: ObservedCluster
 
-        var hasRefused: Bool { code == 1 && before.tags == after.tags }
-
-        /// A failing service may return to the best release that skep knows (G2).
-        var hasWarnedOfGap: Bool { !before.isWorking && output.contains("may have forgotten") }
+        /// Whether a failing service may skip a release, because Swarm has forgotten it and skep has warned (G2).
+        func maySkip(_ tag: String, of name: String) -> Bool {
+            guard !before.isWorking, let service = before.service(named: "shop_" + name) else {
+                return false
+            }
+            let previous = service.previousSpec[path: "TaskTemplate.ContainerSpec.Image"].text
+            let isRemembered =
+                previous?.imageTag == tag
+                || before.tasks(of: service).contains { $0.release == tag }
+            guard !isRemembered, output.contains("may have forgotten") else { return false }
+            CheckTally.excuse(.rollbackTooFar, "Swarm has forgotten the release")
+            return true
+        }
 
         func violation(_ check: GuaranteeViolation.Check, _ detail: String) -> GuaranteeViolation {
             GuaranteeViolation(check, by: ShellStep(step.command), detail)
@@ -43,14 +53,17 @@ struct HistoryJudge {
     private var undone: Set<Int> = []
     /// Only Swarm's task history tells skep about the actions up to this one.
     private var forgotten = 0
-    /// Has the deployments since the last canary, removal or loss of records, which it does not cover.
+    /// Has the releases since the last canary or loss of records, which it does not cover.
     private var model = UndoModel()
+    /// Whether the last action was a new release that skep has deployed to a stack without failures.
+    private var isUndoRoutine = false
     /// Whether a rollback has timed out, so that the next undo only has to complete it (G6).
     private var isRollbackOpen = false
 
     mutating func noteLostRecords() {
         forgotten = action
         model = UndoModel()
+        isUndoRoutine = false
     }
 
     mutating func check(_ seen: Observation) throws(GuaranteeViolation) {
@@ -62,7 +75,9 @@ struct HistoryJudge {
         for old in seen.before.services where seen.after.service(named: old.name) == nil {
             try checkRemoval(of: old, revertible, seen)
         }
+        CheckTally.count(.removedService)
         for service in seen.after.services {
+            CheckTally.count(.revertedChange)
             try checkRelease(of: service, revertible, seen)
             try checkCanary(of: service, seen)
             try checkReplicas(of: service, seen)
@@ -142,10 +157,12 @@ struct HistoryJudge {
         if let last = known.last, old != nil, !isNamed, !mayRevert(last) {
             throw seen.violation(.revertedChange, change)
         }
+        CheckTally.count(.rollbackToBadRelease, .rollbackTooFar)
         guard let index = known.lastIndex(where: { $0.tag == service.release && $0.isGood }) else {
             guard forgotten > 0, service.release != "crash" else {
                 throw seen.violation(.rollbackToBadRelease, change)
             }
+            CheckTally.excuse(.rollbackToBadRelease, "deleted records")
             // Without its records, skep cannot know that a release was undone or never promoted.
             known =
                 known.dropLast() + [
@@ -156,7 +173,8 @@ struct HistoryJudge {
         if let skipped = known[index...].dropFirst().dropLast().last(where: {
             !mayRevert($0) && !$0.awaitsPromotion && $0.tag != old?.release
         }),
-            skipped.action > forgotten, !undone.contains(skipped.action), !seen.hasWarnedOfGap
+            skipped.action > forgotten, !undone.contains(skipped.action),
+            !seen.maySkip(skipped.tag, of: name)
         {
             throw seen.violation(
                 .rollbackTooFar,
@@ -206,6 +224,7 @@ struct HistoryJudge {
 
     private func checkResult(_ seen: Observation) throws(GuaranteeViolation) {
         let (step, tags) = (seen.step, seen.after.tags)
+        if seen.code == 0, step.waits { CheckTally.count(.falseSuccess) }
         if seen.code == 0, step.waits,
             let name = step.releases.first(where: { tags[$0] != $1 || $1 == "crash" })?.key
         {
@@ -221,52 +240,46 @@ struct HistoryJudge {
         {
             throw seen.violation(.falseSuccess, "it exited with 0, and restored nothing")
         }
-        guard step.reverts == .lastDeployment, !model.isEmpty else { return }
-        let prediction = model.predictUndo(of: seen.before.modelStack)
-        if seen.after.modelStack == prediction.stack { return }
-        if prediction.involvesOtherClient, seen.hasRefused || seen.hasWarnedOfGap { return }
-        let expected = prediction.stack.map { "\($0):\($1.tag)" }.sorted().joined(separator: " ")
-        throw seen.violation(
-            .noProgress,
-            "it exited with \(seen.code), and the rule gives \(expected)"
-        )
+        if step.reverts == .lastDeployment { try checkStackUndo(seen) }
+    }
+
+    private func checkStackUndo(_ seen: Observation) throws(GuaranteeViolation) {
+        let (before, after) = (seen.before.tags, seen.after.tags)
+        if isUndoRoutine {
+            CheckTally.count(.noProgress)
+            if before == after {
+                throw seen.violation(.noProgress, "it exited with \(seen.code), and undid nothing")
+            }
+        }
+        let isCovered = after.allSatisfy { name, tag in
+            tag == before[name] || model.lastGoodRelease(of: name, before: before[name]) != nil
+        }
+        guard isCovered else { return }
+        CheckTally.count(.partialUndo)
+        guard let fault = model.stackFault(from: before, to: after) else { return }
+        if case .tooFar(let name, let skipped) = fault, seen.maySkip(skipped, of: name) { return }
+        throw seen.violation(fault.check, fault.detail(from: before, to: after))
     }
 
     private mutating func updateModel(_ seen: Observation) {
-        let step = seen.step
-        let before = seen.before.modelStack
-        let after = seen.after.modelStack
-        let prediction = model.predictUndo(of: before)
-        // Each step of a history waits for an idle cluster.
-        defer { model.converge() }
-        let hasCanary = (seen.before.services + seen.after.services).contains(where: \.isHeld)
-        let isComplete = step.releases.allSatisfy { name, tag in after[name]?.tag == tag }
-        let isRepeated = before == after && isComplete && !(step.isSkep && step.isDeployment)
-        let hasKnownStart = !model.isEmpty || (seen.before.isWorking && unrepaired.isEmpty)
-        let isRolledBack = step.reverts != .nothing && seen.code != 0
-        let recreates = after.keys.contains {
-            before[$0] == nil && !step.command.contains("--prune")
-        }
-
-        if step.reverts == .lastDeployment, after == prediction.stack, after != before {
-            model.undo(as: prediction)
-        } else if isRepeated, step.reverts == .nothing || seen.code == 1 {
-            return
-        } else if step.releases.isEmpty || before == after || hasCanary || isRolledBack || recreates
-            || !hasKnownStart
-        {
+        let (step, before, after) = (seen.step, seen.before, seen.after)
+        let hasCanary = (before.services + after.services).contains(where: \.isHeld)
+        isUndoRoutine =
+            step.isSkep && step.isDeployment && seen.code == 0 && before.tags != after.tags
+            && before.isWorking && after.isWorking && !before.services.isEmpty && unfinished.isEmpty
+            && forgotten == 0
+        if hasCanary {
             model = UndoModel()
-        } else {
-            model.deploy(
-                from: before,
-                to: after,
-                isRecorded: step.isSkep && step.isDeployment,
-                isComplete: isComplete,
-                isRolledBackBySwarm: seen.after.services.contains {
-                    step.releases[$0.shortName] == "crash" && $0.update == "rollback_completed"
-                }
-            )
+            return
         }
+        if step.reverts != .nothing {
+            // An atomic deployment can also succeed.
+            let undone = before.tags.filter { name, _ in
+                step.releases[name] == nil || step.releases[name] != after.tags[name]
+            }
+            model.undo(from: undone, to: after.tags)
+        }
+        model.observe(after.tags, working: after.services.filter(after.works).map(\.shortName))
     }
 
     private mutating func record(_ seen: Observation, reverted: Set<Int>) {
@@ -304,8 +317,6 @@ extension ObservedCluster {
     fileprivate var tags: [String: String] {
         Dictionary(services.map { ($0.shortName, $0.release) }) { $1 }
     }
-
-    fileprivate var modelStack: UndoModel.Stack { tags.mapValues { UndoModel.Service(tag: $0) } }
 
     fileprivate var isWorking: Bool { services.allSatisfy(works) }
 

@@ -49,6 +49,7 @@ struct DataModel {
         for task in live where !verified.contains(task.id) {
             guard let node = cluster.node(of: task)?.name else { continue }
             usedNodes.insert(node)
+            CheckTally.count(.secondWriter)
             if live.count > 1, task.id == live.last?.id {
                 return try blame(
                     .secondWriter,
@@ -59,9 +60,11 @@ struct DataModel {
             switch testbed.missingWrites(of: database, on: node) {
             case .unknown: continue
             case .complete:
+                CheckTally.count(.missingData)
                 verified.insert(task.id)
                 home = node
             case .missing(let text):
+                CheckTally.count(.missingData)
                 let detail = "\(database.name): \(text). Its data is on \(home ?? "another node")."
                 return try blame(.missingData, detail, on: task)
             }
@@ -75,14 +78,20 @@ struct DataModel {
     ) throws(GuaranteeViolation) {
         let (steps, isPinned) = causes[task.id] ?? ([], false)
         isAbandoned = true
-        guard !steps.isEmpty, !steps.contains(where: { isExcused($0, isPinned: isPinned) }) else {
-            return
+        let excuses = steps.compactMap { excuse(for: check, by: $0, isPinned: isPinned) }
+        guard let excuse = steps.isEmpty ? "no command" : excuses.first else {
+            throw GuaranteeViolation(check, during: steps, detail)
         }
-        throw GuaranteeViolation(check, during: steps, detail)
+        CheckTally.excuse(check, excuse)
     }
 
-    private func isExcused(_ running: RunningStep, isPinned: Bool) -> Bool {
-        running.step.subcommand == nil || running.step.has(.acceptsDataLoss)
-            || !isPinned && running.hasWarned(about: database, naming: "volume", "data")
+    private func excuse(
+        for check: GuaranteeViolation.Check,
+        by running: RunningStep,
+        isPinned: Bool
+    ) -> String? {
+        if running.step.subcommand == nil { return "another client" }
+        if running.step.has(.acceptsDataLoss) { return "--accept" }
+        return !isPinned && running.hasWarned(of: check, to: database) ? "typed warning" : nil
     }
 }

@@ -29,6 +29,7 @@ final class GuaranteeJudge {
         var hasCrashingRelease = false
         var hasStoppedStack = false
         var lostNode: String?
+        var stagedDeployments: [RunningStep] = []
     }
 
     var conditions = Conditions()
@@ -77,6 +78,7 @@ final class GuaranteeJudge {
         }
         conditions.updatedByDocker.formUnion(step.updatedByDocker)
         if step.goals.values.contains("crash") { conditions.hasCrashingRelease = true }
+        if step.has(.isStaged) { conditions.stagedDeployments.append(running) }
         if step.has(.stopsStack) { conditions.hasStoppedStack = true }
         for index in jobs.indices { jobs[index].begin(step, in: cluster) }
         for index in releases.indices {
@@ -150,6 +152,7 @@ final class GuaranteeJudge {
             }
         }
         guard step.subcommand != nil else { return }
+        if code == 0, step.has(.waits) { CheckTally.count(.falseSuccess) }
         if code == 0, step.has(.waits), !running.hasReachedGoals {
             let missed = running.goals.filter { !cluster.hasReached($0, $1) }.map {
                 "\($0) = \($1)"
@@ -173,11 +176,16 @@ final class GuaranteeJudge {
         let isRefusal =
             running.writeCount == 0
             || step.has(.failsOnlyByRefusing) && !conditions.hasCrashingRelease
+        if wasExpectedToRun, !running.wasSuspended { CheckTally.count(.unpredictedRefusal) }
         if code == 1, wasExpectedToRun, isRefusal, !running.wasSuspended {
             let detail = "the dry run passed, but the command was refused: \(running.lastError)"
             throw GuaranteeViolation(.unpredictedRefusal, by: step, detail)
         }
-        if code != 0, step.has(.mustSucceed), conditions.isUndisturbed, !running.wasSuspended {
+        guard step.has(.mustSucceed), conditions.isUndisturbed, !running.wasSuspended else {
+            return
+        }
+        CheckTally.count(.noProgress)
+        if code != 0 {
             let detail = "it exited with \(code) on a healthy cluster: \(running.lastError)"
             throw GuaranteeViolation(.noProgress, by: step, detail)
         }
@@ -205,11 +213,13 @@ final class GuaranteeJudge {
 
     /// Checks that a deployment or a scale did not make a suspended drain or move fail (G6).
     func checkSurvival(of first: RunningStep, despite second: RunningStep) throws {
-        guard first.wasSuspended, first.exitCode == 1, first.step.has(.mustSucceed),
+        guard first.wasSuspended, first.step.has(.mustSucceed),
             first.step.has(.pinsData) || first.step.has(.failsOnlyByRefusing),
             second.exitCode == 0, ["deploy", "scale"].contains(second.step.subcommand),
             !conditions.hasFault, !conditions.hasCrashingRelease
         else { return }
+        CheckTally.count(.brokenOperation)
+        guard first.exitCode == 1 else { return }
         let detail = "`\(first.step.command)` failed afterward: \(first.lastError)"
         throw GuaranteeViolation(.brokenOperation, by: second.step, detail)
     }
@@ -218,6 +228,7 @@ final class GuaranteeJudge {
         for (fact, result) in results {
             // The models of the data and the jobs judge these.
             if case .location = fact { continue }
+            CheckTally.count(.undoneChange)
             guard fact != .migration, let value = cluster.value(of: fact), value != result.value
             else { continue }
             results[fact] = nil
@@ -231,6 +242,7 @@ final class GuaranteeJudge {
         guard let before = running.before, let after = cluster[subject],
             let index = releases.firstIndex(where: { $0.service == subject })
         else { return }
+        CheckTally.count(.rollbackToBadRelease)
         // An abort must not revert another client's release, even a bad one (G9).
         let isKept =
             after.image == before.image && after.release == "crash"
@@ -238,10 +250,15 @@ final class GuaranteeJudge {
         if isKept, running.step.subcommand != "rollout undo",
             !running.output.contains("last good release.")
         {
-            return
+            return CheckTally.excuse(.rollbackToBadRelease, "another client's release")
         }
-        // The abort of a deployment leaves an earlier canary alone, and says so (G6).
-        if after.image == before.image, running.output.contains("An earlier canary of") { return }
+        // The abort of a deployment leaves an earlier canary alone (G6).
+        let endsDeployment =
+            running.step.subcommand != "rollout undo"
+            && conditions.stagedDeployments.contains { $0.exitCode != 0 }
+        if endsDeployment, after.image == before.image, releases[index].isCanary(after.release) {
+            return CheckTally.excuse(.rollbackToBadRelease, "earlier canary")
+        }
         try releases[index].checkRollback(
             by: running.step,
             from: before.image,
@@ -286,6 +303,7 @@ final class GuaranteeJudge {
             guard let current = cluster[service], let original = originals?[service] else {
                 continue
             }
+            CheckTally.count(.leftoverChange, .serviceLeftDown)
             // An update that is still in progress may need its temporary settings.
             let change = current.temporaryChange(comparedTo: original)
             if let change, !current.isUpdating || current.isHeld {
@@ -297,10 +315,11 @@ final class GuaranteeJudge {
                 conditions.updatedByDocker.contains(service)
                 && (cluster.tasks(of: service).contains(where: \.isPending)
                     || current.replicas == 0)
-            let isExcused = conditions.hasCrashingRelease || conditions.hasFault || isStuck
-            if cluster.liveTasks(of: service).isEmpty, !isExcused {
+            guard cluster.liveTasks(of: service).isEmpty else { continue }
+            guard conditions.hasCrashingRelease || conditions.hasFault || isStuck else {
                 throw GuaranteeViolation(.serviceLeftDown, by: step, "\(service.name) has no task")
             }
+            CheckTally.excuse(.serviceLeftDown, isStuck ? "another client" : "crash or fault")
         }
     }
 

@@ -3,10 +3,13 @@ struct GuaranteeViolation: Error, Sendable {
     enum Check: String, CaseIterable, Sendable {
         case missingData = "missing-data"
         case secondWriter = "second-writer"
+        case restartedTomorrow = "restarted-tomorrow"
         case rollbackToBadRelease = "rollback-to-bad-release"
         case rollbackTooFar = "rollback-too-far"
         case rollbackChangesDigest = "rollback-changes-digest"
+        case partialUndo = "partial-undo"
         case canaryAdvanced = "canary-advanced"
+        case spreadRelease = "spread-release"
         case falseSuccess = "false-success"
         case unpredictedRefusal = "unpredicted-refusal"
         case noProgress = "no-progress"
@@ -17,21 +20,27 @@ struct GuaranteeViolation: Error, Sendable {
         case leftoverChange = "leftover-change"
         case restoreFails = "restore-fails"
         case restoreDiffers = "restore-differs"
+        case uselessFix = "useless-fix"
+        case harmfulFix = "harmful-fix"
         case removedService = "removed-service"
         case revertedChange = "reverted-change"
         case wrongScreen = "wrong-screen"
+        case falseProblem = "false-problem"
+        case missedProblem = "missed-problem"
+        case ownOperation = "own-operation"
 
         var guarantee: String {
             switch self {
-            case .missingData, .secondWriter: "G1"
-            case .rollbackToBadRelease, .rollbackTooFar, .rollbackChangesDigest: "G2"
-            case .canaryAdvanced: "G3"
+            case .missingData, .secondWriter, .restartedTomorrow: "G1"
+            case .rollbackToBadRelease, .rollbackTooFar, .rollbackChangesDigest, .partialUndo: "G2"
+            case .canaryAdvanced, .spreadRelease: "G3"
             case .falseSuccess, .unpredictedRefusal, .noProgress: "G4"
             case .disturbedJob: "G5"
             case .undoneChange, .brokenOperation, .serviceLeftDown, .leftoverChange: "G6"
             case .restoreFails, .restoreDiffers: "G7"
+            case .uselessFix, .harmfulFix: "G8"
             case .removedService, .revertedChange: "G9"
-            case .wrongScreen: "G10"
+            case .wrongScreen, .falseProblem, .missedProblem, .ownOperation: "G10"
             }
         }
     }

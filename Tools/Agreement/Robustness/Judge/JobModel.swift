@@ -52,20 +52,22 @@ struct JobModel {
         }
         running = Set(tasks.filter(\.isServing).map(\.id))
 
-        let isExcused = steps.contains {
-            $0.step.subcommand == nil || $0.step.has(.removesStack)
-                || $0.hasWarned(about: job, naming: "run", "job")
-        }
-        guard !steps.isEmpty, !isExcused, !hasLostNode else { return }
-        if wasStopped, !isReplaced {
-            throw GuaranteeViolation(
-                .disturbedJob,
-                during: steps,
-                "a run of \(job.name) was stopped"
-            )
-        }
-        if unasked > 0 {
-            throw GuaranteeViolation(.disturbedJob, during: steps, "\(job.name) was started again")
+        guard !steps.isEmpty else { return }
+        CheckTally.count(.disturbedJob)
+        let isStopped = wasStopped && !isReplaced
+        guard isStopped || unasked > 0, !steps.contains(where: { $0.step.has(.removesStack) })
+        else { return }
+
+        if hasLostNode {
+            CheckTally.excuse(.disturbedJob, "lost node")
+        } else if steps.contains(where: { $0.step.subcommand == nil }) {
+            CheckTally.excuse(.disturbedJob, "another client")
+        } else if steps.contains(where: { $0.hasWarned(of: .disturbedJob, to: job) }) {
+            CheckTally.excuse(.disturbedJob, "typed warning")
+        } else {
+            let detail =
+                isStopped ? "a run of \(job.name) was stopped" : "\(job.name) was started again"
+            throw GuaranteeViolation(.disturbedJob, during: steps, detail)
         }
     }
 }

@@ -45,6 +45,7 @@ struct ReleaseModel {
         guard let observed = cluster[service] else { return }
         if observed.release != current { change(to: observed.release, during: steps) }
         guard let canary else { return }
+        if isGated { CheckTally.count(.canaryAdvanced) }
         let count = cluster.tasks(of: service).count { $0.isServing && $0.release == current }
         let share = "\(count) tasks of \(service.name) run release \(current) without approval"
         // Swarm replaces a global service's task whenever its node changes.
@@ -122,6 +123,7 @@ struct ReleaseModel {
         guard let restored = history.last(where: { $0.imageTag == release }),
             let expected = history.last(where: { $0.imageTag != before.imageTag })
         else { return }
+        CheckTally.count(.rollbackTooFar, .rollbackChangesDigest)
         if restored != expected {
             let detail = "\(result), but the last good release is \(expected.imageTag)"
             throw GuaranteeViolation(.rollbackTooFar, by: step, detail)

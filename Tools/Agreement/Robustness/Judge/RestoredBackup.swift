@@ -8,6 +8,7 @@ struct RestoredBackup {
     let restored: ObservedCluster
 
     func check(against judge: GuaranteeJudge) throws(GuaranteeViolation) {
+        CheckTally.count(.restoreDiffers)
         for service in ShopService.allCases where service != .migrate {
             guard saved[service] != nil, let difference = difference(of: service, judge)
             else { continue }

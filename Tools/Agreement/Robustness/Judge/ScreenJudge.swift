@@ -58,6 +58,7 @@ final class ScreenJudge {
     }
 
     private func expect(_ difference: ([String], ObservedCluster) throws -> String?) throws {
+        CheckTally.count(.wrongScreen)
         let deadline = ContinuousClock.now + Self.allowedDelay
         for reading in 1... {
             console.look(within: .milliseconds(reading == 1 ? 50 : 250))

@@ -164,22 +164,24 @@ package struct RobustnessAction: Sendable {
         Self("scale", "wait") {
             let (subject, count) = ($0.subject, $0.subject == .web ? $0.file.replicas + 1 : 1)
             return ShellStep("skep scale -q \($0.service)=\(count) --wait", .waits, .mustSucceed)
-                .adding(.actsLikeDocker).with { $0.goals = [.replicas(subject): "\(count)"] }
+                .previewed(by: "skep what-if scale \($0.service) \(count)").with {
+                    $0.goals = [.replicas(subject): "\(count)"]
+                }
         },
         Self("scale", "down", on: [.web]) {
-            ShellStep("skep scale -q \($0.service)=2", .actsLikeDocker, .mustSucceed)
+            ShellStep("skep scale -q \($0.service)=2", .mustSucceed)
                 .with { $0.goals = [.replicas(.web): "2"] }
         },
         Self("deploy", "image") { $0.setImage("--wait") },
         Self("deploy", "unresolved-image", on: [.web]) { $0.setImage("--wait --no-resolve-image") },
         Self("deploy", "restart") {
-            $0.rollout("rollout restart \($0.service) --wait", .waits, .actsLikeDocker).withDryRun
+            $0.rollout("rollout restart \($0.service) --wait", .waits).withDryRun
         },
         Self("deploy", "label") {
-            $0.rollout("label \($0.service) team=a", .actsLikeDocker).withDryRun
+            $0.rollout("label \($0.service) team=a").withDryRun
         },
         Self("deploy", "environment") {
-            $0.rollout("set env \($0.service) MODE=b --wait", .waits, .actsLikeDocker).withDryRun
+            $0.rollout("set env \($0.service) MODE=b --wait", .waits).withDryRun
         },
         Self("undo", "service", after: { [$0.deployNewRelease()] }) { $0.undo($0.service) },
         Self("undo", "stack", after: { [$0.deployNewRelease()] }) { $0.undo("shop") },
@@ -225,7 +227,9 @@ package struct RobustnessAction: Sendable {
     ]
 
     private static let nodeChanges: [Self] = [
-        Self("drain", "plain") { $0.drain("--wait").adding(.actsLikeDocker, .mustSucceed) },
+        Self("drain", "plain") {
+            $0.drain("--wait").adding(.mustSucceed).previewed(by: "skep drain \($0.node) --dry-run")
+        },
         Self("safe-drain", "plain") {
             $0.drain("--safe").adding(.mustSucceed, if: $0.residents.isEmpty)
         },

@@ -40,9 +40,9 @@ struct RoundSetting {
         let arguments = "-q -c stack.yml shop" + (planned.isEmpty ? "" : " " + planned)
         let command = "\(file.assignments)skep deploy \(arguments) \(options)"
         var step = deploying(with: options.isEmpty ? String(command.dropLast()) : command)
-        step.traits = Set(traits + [.actsLikeDocker])
+        step.traits = Set(traits)
         step.dryRun = "\(file.assignments)skep plan --no-forecast \(arguments)"
-        return step
+        return step.previewed(by: "\(file.assignments)skep plan \(arguments.trimmingPrefix("-q "))")
     }
 
     func deploying(with command: String) -> ShellStep {
@@ -69,14 +69,17 @@ struct RoundSetting {
     }
 
     func staged(planned: String = "", _ options: String = "") -> ShellStep {
-        deploy(planned: planned, options, .waits).with {
+        deploy(planned: planned, options, .waits, .isStaged).with {
+            $0.preview = nil
             $0.resume = $0.command + " --force"
             $0.cancel = [abort]
         }
     }
 
     func canary(_ steps: String, _ options: String = "") -> ShellStep {
-        deploy(planned: steps, options, .startsCanary).with { $0.cancel = [abort] }
+        deploy(planned: steps, options, .startsCanary).with {
+            ($0.preview, $0.cancel) = (nil, [abort])
+        }
     }
 
     /// A canary that stays at its first step until it is promoted.
@@ -103,7 +106,7 @@ struct RoundSetting {
     mutating func setImage(_ options: String) -> ShellStep {
         let release = file.newRelease()
         let command = "skep set image -q \(service)=\(subject.image(release)) \(options)"
-        return ShellStep(command, .waits, .actsLikeDocker).withDryRun.with {
+        return ShellStep(command, .waits).withDryRun.with {
             $0.mayChange = ClusterFact.specs(of: [subject])
             $0.goals = [.release(subject): release]
         }
@@ -148,7 +151,7 @@ struct RoundSetting {
     }
 
     var removeStack: ShellStep {
-        ShellStep("skep stack rm -q shop --wait", .waits, .mustSucceed, .actsLikeDocker, .staysOpen)
+        ShellStep("skep stack rm -q shop --wait", .waits, .mustSucceed, .staysOpen)
             .adding(.removesStack).withDryRun.with {
                 $0.mayChange = ClusterFact.specs(of: ShopService.subjects)
                 $0.cancel = [deploy("--wait", .waits)]
@@ -192,7 +195,7 @@ struct RoundSetting {
     }
 
     func changeRole(_ verb: String, to newRole: String) -> ShellStep {
-        ShellStep("skep \(verb) \(node)", .waits, .actsLikeDocker, .staysOpen).withDryRun.with {
+        ShellStep("skep \(verb) \(node)", .waits, .staysOpen).withDryRun.with {
             $0.goals = [.role(node): newRole]
             $0.cancel = [docker("node update --role \(role) \(node)", [.role(node): role])]
         }

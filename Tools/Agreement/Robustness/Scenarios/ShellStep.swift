@@ -43,8 +43,6 @@ struct ShellStep: Sendable {
         case waits
         /// Nothing justifies a failure on a healthy cluster.
         case mustSucceed
-        /// It does what a docker command does, so a warning is enough before Swarm causes harm.
-        case actsLikeDocker
         /// Its dry run can predict every failure, even one after the first write.
         case failsOnlyByRefusing
         case acceptsDataLoss
@@ -56,6 +54,8 @@ struct ShellStep: Sendable {
         case removesStack
         case rollsBack
         case rollsBackOnFailure
+        /// A deployment in waves, which an abort undoes before it ends an earlier canary.
+        case isStaged
         case startsCanary
         /// A canary must not advance, because its gate fails or needs a promotion.
         case isGated
@@ -79,6 +79,10 @@ struct ShellStep: Sendable {
     /// A command that edits a file first.
     var edit: String?
     var dryRun: String?
+    /// The command that prints the step's warnings as JSON.
+    ///
+    /// Only a step that does what a docker command does has one, because a warning is enough for it.
+    var preview: String?
     /// The stack file that the command deploys.
     var file: ShopFile?
     /// The command that continues after an interruption, if it is not the same command.
@@ -105,6 +109,10 @@ struct ShellStep: Sendable {
 
     func adding(_ traits: Trait..., if condition: Bool = true) -> ShellStep {
         condition ? with { $0.traits.formUnion(traits) } : self
+    }
+
+    func previewed(by command: String) -> ShellStep {
+        with { $0.preview = command + " --format json" }
     }
 
     /// Adds the same command with `--dry-run`.

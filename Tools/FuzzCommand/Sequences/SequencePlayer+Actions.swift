@@ -1,0 +1,140 @@
+import Basics
+import ClusterSession
+@testable import Agreement
+import SwarmModel
+import SwarmStore
+import UndoKit
+
+// The checks of a single action.
+extension SequencePlayer {
+    /// Compares the exit code with the state at the moment of the exit (G4).
+    func checkExit(
+        of action: SequenceAction,
+        _ step: SequenceStep,
+        _ result: SubcommandRun.Result,
+        since before: SequenceSwarm
+    ) throws {
+        if let problem = result.ownProblem, !action.crashes {
+            throw violation(
+                .ownOperation,
+                by: step.name,
+                "while the command ran, status reported: \(problem)"
+            )
+        }
+        if result.code == 0, step.waits {
+            CheckTally.count(.falseSuccess)
+            for service in swarm.services {
+                let old = before.store.service(service.id)
+                // Only the command that stops a service waits for its containers.
+                guard service.spec != old?.spec, service.replicas > 0 || old?.replicas != 0 else {
+                    continue
+                }
+                guard let missed = missedGoal(of: service, isRelease: action.changesRelease) else {
+                    continue
+                }
+                throw violation(
+                    .falseSuccess,
+                    by: step.name,
+                    "it exited with 0, and \(service.name) \(missed)"
+                )
+            }
+        }
+        let hasAllNodes = before.store.nodes.allSatisfy { $0.spec.availability == .active }
+        let isRoutine = action.mustSucceed(on: stack) && before.isHealthy() && hasAllNodes
+        // A failure is also false if the command has done its work.
+        let isReached =
+            swarm.writeCount != before.writeCount && !action.crashes && swarm.isHealthy()
+            && (step.waits || action == .backup)
+            && swarm.services.allSatisfy { !$0.isRolledBackBySwarm }
+        guard isRoutine || isReached else { return }
+        CheckTally.count(.noProgress)
+        if result.code != 0 {
+            throw violation(
+                .noProgress,
+                by: step.name,
+                "it exited with \(result.code) on a healthy cluster: \(result.output.last ?? "")"
+            )
+        }
+    }
+
+    private func missedGoal(of service: Service, isRelease: Bool) -> String? {
+        guard service.replicas > 0 else {
+            let left = swarm.store.tasks(of: service.id).count {
+                swarm.world.startOfContainer(of: $0) != nil
+            }
+            return left == 0 ? nil : "still runs \(left) containers"
+        }
+        // A scale does not ask for the end of a canary or a pause.
+        let count = swarm.serving(service).count { !isRelease || $0.tag == service.tag }
+        return count == service.replicas
+            ? nil : "has \(count) of \(service.replicas) working replicas"
+    }
+
+    /// Compares an undo with the releases that the test has seen working (G2).
+    mutating func checkUndo(
+        _ action: SequenceAction,
+        _ result: SubcommandRun.Result,
+        since before: SequenceSwarm
+    ) throws {
+        let (old, new) = (before.tags, swarm.tags)
+        defer { releases.undo(from: old, to: new) }
+        CheckTally.count(.rollbackToBadRelease, .rollbackTooFar)
+        if action == .undoStack { CheckTally.count(.partialUndo) }
+        if swarm.writeCount == before.writeCount {
+            return CheckTally.excuse(.rollbackToBadRelease, "refusal")
+        }
+        let fault =
+            action == .undoStack
+            ? releases.stackFault(from: old, to: new) : releases.fault(from: old, to: new)
+        guard let fault else { return }
+        if case .tooFar(let name, let skipped) = fault, before.failing.contains(name),
+            !before.remembers(skipped, of: name),
+            sequence.actions.contains(.dockerRelease)
+        {
+            return CheckTally.excuse(.rollbackTooFar, "Swarm has forgotten docker's release")
+        }
+        throw violation(fault.check, by: action.rawValue, fault.detail(from: old, to: new))
+    }
+
+    /// Checks that an action does not stop half a stack (G6), change a release (G9) or spread one (G3).
+    func checkSideEffects(by action: SequenceAction, since before: SequenceSwarm) throws {
+        if action == .stop {
+            CheckTally.count(.serviceLeftDown)
+            if let left = swarm.services.first(where: { $0.replicas > 0 }) {
+                throw violation(
+                    .serviceLeftDown,
+                    by: action.rawValue,
+                    "it stopped the stack, except \(left.name)"
+                )
+            }
+        }
+        for service in swarm.services {
+            guard let old = before.store.service(service.id) else { continue }
+            CheckTally.count(.revertedChange)
+            // Swarm itself rolls back a release that crashes.
+            if service.tag != old.tag, old.tag != "crash" {
+                throw violation(
+                    .revertedChange,
+                    by: action.rawValue,
+                    "\(service.name) went from release \(old.tag) to \(service.tag)"
+                )
+            }
+            let had = before.serving(old).count { $0.tag != old.tag }
+            guard had > 0, service.name == SequenceStack.main,
+                ![.scaleToZero, .drain].contains(action)
+            else { continue }
+            CheckTally.count(.spreadRelease)
+            let has = swarm.serving(service).count { $0.tag != old.tag }
+            if has >= had { continue }
+            if action == .scaleUp, old.tag != "crash", has > 0 {
+                CheckTally.excuse(.spreadRelease, "a healthy canary can be scaled")
+                continue
+            }
+            throw violation(
+                .spreadRelease,
+                by: action.rawValue,
+                "\(had) tasks ran the release before \(old.tag), and \(has) still do"
+            )
+        }
+    }
+}

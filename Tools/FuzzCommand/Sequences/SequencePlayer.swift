@@ -1,0 +1,204 @@
+@testable import Agreement
+import Basics
+import Foundation
+import Hosting
+import ProgramKit
+import SwarmModel
+import SwarmStore
+import UndoKit
+
+struct SequenceViolation: Error, Sendable {
+    /// The kind of violation, as the list of expected failures names it.
+    let signature: String
+    let sequence: ActionSequence
+    let detail: String
+    let trace: [String]
+}
+
+/// Plays actions on a swarm, and judges each of them. A copy continues the same sequence in another way.
+struct SequencePlayer: Sendable {
+    /// The last step that changed the swarm, which is responsible for the containers that start.
+    private struct Cause {
+        let step: SequenceStep
+        let before: SequenceSwarm
+        let output: [String]
+    }
+
+    /// The time in which a user looks at a failure, or waits for a command that has not waited.
+    static let pause = Duration.seconds(45)
+
+    private(set) var sequence: ActionSequence
+    var swarm: SequenceSwarm
+    var releases = UndoModel()
+    /// The constraints in the user's stack file.
+    private(set) var constraints: [String]
+    /// Whether an excused harm has lost data, after which nothing is left to judge.
+    private(set) var hasLostData = false
+    private(set) var trace: [String] = []
+    /// A wrong exit code or report of the last action, which does not end the sequence.
+    private(set) var wrongReport: SequenceViolation?
+    private var cause: Cause?
+    let directory: String
+    let engines: HostSession
+
+    var stack: SequenceStack { sequence.stack }
+
+    init(_ stack: SequenceStack, hasPast: Bool, directory: String, engines: HostSession) throws {
+        sequence = ActionSequence(stack: stack, hasPast: hasPast)
+        swarm = try SequenceSwarm(nodeCount: stack.nodeCount)
+        constraints = stack.constraints
+        (self.directory, self.engines) = (directory, engines)
+        try prepare()
+    }
+
+    func violation(_ check: GuaranteeViolation.Check, by culprit: String, _ detail: String)
+        -> SequenceViolation
+    {
+        SequenceViolation(
+            signature: "\(check.guarantee) \(check.rawValue) by \(culprit) in \(stack)",
+            sequence: sequence,
+            detail: detail,
+            trace: trace
+        )
+    }
+
+    /// Plays an action, and returns whether it has changed the swarm.
+    @discardableResult
+    mutating func play(_ action: SequenceAction) async throws -> Bool {
+        sequence.actions.append(action)
+        wrongReport = nil
+        let before = swarm
+        let step = try step(for: action)
+        let destination = action == .move ? spareNode?.id : nil
+        swarm.writers?.destination = destination
+        let result = try await run(step)
+        swarm.writers?.destination = nil
+        // skep tells the user to put the new constraint into the stack file.
+        if action == .move, result.code == 0 {
+            constraints = swarm.main?.spec.task.placement.constraints ?? []
+        }
+        try await checkData()
+        if hasLostData { return true }
+        do {
+            if !step.isDocker { try checkExit(of: action, step, result, since: before) }
+        } catch let violation as SequenceViolation {
+            wrongReport = violation
+        }
+        if action.isUndo { try checkUndo(action, result, since: before) }
+        guard swarm.writeCount != before.writeCount else { return false }
+
+        // A script continues as soon as a wait has succeeded.
+        let hasWaited = step.waits || [.rotate, .backup, .move, .quickStop].contains(action)
+        try await pass(hasWaited && result.code == 0 ? .zero : Self.pause)
+        if !action.changesRelease { try checkSideEffects(by: action, since: before) }
+        return true
+    }
+
+    mutating func run(_ step: SequenceStep) async throws -> SubcommandRun.Result {
+        let before = swarm
+        var result = SubcommandRun.Result()
+        if step.isDocker {
+            try swarm.docker(step.words)
+        } else {
+            result = await SubcommandRun.run(step.words, on: &swarm, engines: engines)
+        }
+        if swarm.writeCount != before.writeCount {
+            cause = Cause(step: step, before: before, output: result.output)
+        }
+        trace.append("$ " + step.words.joined(separator: " "))
+        trace += (result.output + ["exit code \(result.code) after \(swarm.now - before.now)"]).map
+        { "    \($0)" }
+        if result.code == 64 { throw ProgramError("invalid command: \(trace.suffix(4))") }
+        return result
+    }
+
+    mutating func pass(_ time: Duration) async throws {
+        swarm.run(time)
+        releases.observe(swarm.tags, working: swarm.services.filter { swarm.works($0) }.map(\.name))
+        let states = swarm.services.map { service in
+            let tasks = swarm.store.tasks(of: service.id).filter(\.isLive).map { task in
+                "\(task.slot):\(task.tag)@\(task.nodeID.flatMap { swarm.store.node($0) }?.displayName ?? "none")"
+            }
+            return "\(service.name):\(service.tag) [\(tasks.sorted().joined(separator: " "))]"
+        }
+        trace.append("# after \(time): \(states.joined(separator: ", "))")
+        try await checkData()
+    }
+
+    // MARK: - Data
+
+    private mutating func checkData() async throws {
+        guard !hasLostData, let (check, detail) = swarm.writers?.harm, let cause else { return }
+        guard let excuse = await excuse(for: check, by: cause) else {
+            throw violation(check, by: cause.step.name, detail)
+        }
+        CheckTally.excuse(check, excuse)
+        trace.append("# excused (\(excuse)): \(detail)")
+        hasLostData = true
+    }
+
+    private func excuse(for check: GuaranteeViolation.Check, by cause: Cause) async -> String? {
+        if cause.step.isDocker, cause.step.name != "fix" { return "another client" }
+        if cause.step.acceptsDataLoss { return "--accept" }
+        guard let preview = cause.step.preview else { return nil }
+        var copy = cause.before
+        let json = await SubcommandRun.run(preview, on: &copy, engines: engines).output.drop {
+            $0 != "{"
+        }
+        let hasWarned = TypedWarning.all(in: json.joined()).contains {
+            $0.predicts(check, of: SequenceStack.main) && cause.output.contains($0.message)
+        }
+        return hasWarned ? "typed warning" : nil
+    }
+
+    // MARK: - Command lines
+
+    private var usedNode: Node? {
+        swarm.main.flatMap { swarm.serving($0).first?.nodeID }.flatMap { swarm.store.node($0) }
+    }
+
+    /// The second node can have an old copy of the volume, and the third has none.
+    private var spareNode: Node? { swarm.store.nodes.first { $0.displayName == "node3" } }
+
+    private func step(for action: SequenceAction) throws -> SequenceStep {
+        let (name, main) = (action.rawValue, SequenceStack.main)
+        let newTag = "\(sequence.actions.count + 1)"
+        let tag = action.crashes ? "crash" : newTag
+        let image = "\(stack.repository):\(tag)"
+        let node = usedNode?.displayName ?? SequenceStack.home
+        func skep(_ line: String, preview: String? = nil) -> SequenceStep {
+            SequenceStep(name, "skep " + line, preview: preview.map { "skep " + $0 })
+        }
+        switch action {
+        case .release, .crash: return skep("set image \(main)=\(image) --wait")
+        case .restart: return skep("restart \(main) --wait")
+        case .canary: return skep("set image \(main)=\(image) --canary 1")
+        case .promote: return skep("rollout promote \(main) --full")
+        case .deploy, .deployCrash:
+            let file = try write(stack.file(main: tag, other: newTag, constraints: constraints))
+            return skep("deploy -c \(file) shop --wait", preview: "plan -c \(file) shop")
+        case .rotate: return SequenceStep(name, ":rotate key \(try write("new"))")
+        case .scaleUp, .scaleToZero:
+            let count = action == .scaleToZero ? 0 : stack.replicas + (stack.hasData ? 0 : 1)
+            return skep("scale \(main)=\(count) --wait", preview: "what-if scale \(main) \(count)")
+        case .stop, .start: return skep("stack \(name) shop --wait")
+        case .quickStop: return skep("stack stop shop")
+        case .undo: return skep("rollout undo \(main) --wait")
+        case .undoAtOnce: return skep("rollout undo \(main) --all-at-once --wait")
+        case .undoStack: return skep("rollout undo shop --wait")
+        case .backup: return skep("volume backup shop_data -o \(directory)/backup.tar")
+        case .move: return skep("volume move shop_data --to node3 --yes")
+        case .drain: return skep("drain \(node)", preview: "drain \(node) --dry-run")
+        case .safeDrain: return skep("drain \(node) --safe")
+        case .acceptedDrain: return skep("drain \(node) --safe --accept data")
+        case .dockerRelease, .dockerCrash:
+            return SequenceStep(name, "docker service update -d --image \(image) \(main)")
+        }
+    }
+
+    private func write(_ text: String) throws -> String {
+        let path = "\(directory)/\(sequence.actions.count).yml"
+        try Data(text.utf8).write(to: URL(filePath: path))
+        return path
+    }
+}

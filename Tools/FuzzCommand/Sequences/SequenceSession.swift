@@ -1,0 +1,130 @@
+import Agents
+import Basics
+import ClusterSession
+import Forecasting
+import Hosting
+import Machines
+import MirrorKit
+import SwarmModel
+import SwarmStore
+import SwarmWorld
+import Synchronization
+import UncheckedWrites
+
+/// Shows a ``SequenceSwarm`` to a command as a real swarm would: with the Engine API's data and with estimates.
+///
+/// The swarm's clock stands still until ``advance(by:)``.
+final class SequenceSession: ClusterSession {
+    private let state: Mutex<SequenceSwarm>
+    private let mirror = Mutex<(edition: UInt64, store: Store)?>(nil)
+    private let forecaster = MirrorForecaster { .zero }
+    /// Runs the containers that copy volumes, which are not part of a swarm.
+    private let engines: HostSession
+
+    init(_ swarm: SequenceSwarm, engines: HostSession) {
+        state = Mutex(swarm)
+        self.engines = engines
+    }
+
+    var swarm: SequenceSwarm { state.withLock { $0 } }
+    var now: Moment { state.withLock { $0.now } }
+
+    func removeServices() {
+        for service in swarm.store.services { _ = try? perform(.removeService(service.id)) }
+    }
+
+    func advance(by time: Duration) { state.withLock { $0.run(time) } }
+
+    private func snapshot(of store: Store, in world: World) -> ClusterSnapshot {
+        var snapshot = ClusterSnapshot(
+            store: store,
+            now: world.now,
+            epoch: WallTime(nanoseconds: 0),
+            source: .simulated(name: world.name),
+            managers: world.managersSummary
+        )
+        snapshot.forecasts = .estimate
+        return snapshot
+    }
+
+    func snapshot() -> ClusterSnapshot {
+        let world = swarm.world
+        let store = mirror.withLock { mirror in
+            if let mirror, mirror.edition == world.edition { return mirror.store }
+            let store = world.store.asReportedByEngine
+            mirror = (world.edition, store)
+            return store
+        }
+        return snapshot(of: store, in: world)
+    }
+
+    func snapshots() -> AsyncStream<ClusterSnapshot> {
+        AsyncStream { stream in
+            stream.yield(snapshot())
+            stream.finish()
+        }
+    }
+
+    func perform(_ command: ClusterCommand) throws(EngineError) -> CommandOutcome {
+        try state.withLock { swarm throws(EngineError) in try swarm.perform(command) }
+    }
+
+    func logs(_ request: LogRequest) -> AsyncStream<[LogLine]> {
+        let world = swarm.world
+        let tasks: [SwarmTask] =
+            switch request.target {
+            case .task(let id): [world.store.task(id)].compactMap(\.self)
+            case .service(let id): world.store.tasks(of: id)
+            }
+        return AsyncStream { stream in
+            for task in tasks {
+                let node = task.nodeID.flatMap { world.store.node($0) }
+                stream.yield(
+                    world.agents.logLines(
+                        of: task,
+                        node: node,
+                        from: request.since ?? .zero,
+                        to: world.now,
+                        limit: request.tail
+                    )
+                )
+            }
+            stream.finish()
+        }
+    }
+
+    func json(of reference: ObjectReference) -> String? {
+        let world = swarm.world
+        return ObjectJSON(snapshot(of: world.store, in: world)).text(of: reference)
+    }
+
+    func forecast(_ request: ForecastRequest) async throws(EngineError) -> Forecast {
+        try await forecaster.forecast(request, of: snapshot())
+    }
+
+    func rehearse(_ script: any ForecastScript) async throws(EngineError) -> Forecast {
+        try await forecaster.rehearse(script, of: snapshot())
+    }
+
+    func setClock(_ clock: ClockState) {}
+    func close() {}
+}
+
+extension SequenceSession: MachineSession, EngineSource {
+    func status(of node: NodeID) -> MachineStatus { .on }
+    func readingRejection(by node: NodeID?) -> EngineError? { nil }
+    func machine(of node: NodeID) -> MachineInfo? { MachineInfo(isPoweredOn: true) }
+    func image(named reference: String) -> ImageInfo? { ImageInfo(reference: reference) }
+    func plainData(of secret: SecretID) -> [UInt8]? { nil }
+    func restart() {}
+
+    func readWithMachines<Value: Sendable>(
+        _ read: @Sendable (ClusterSnapshot, MachineStates) -> Value
+    ) -> Value {
+        let world = swarm.world
+        return read(snapshot(of: world.store, in: world), MachineStates())
+    }
+
+    func engine(of machine: String) async -> any RunningEngine { await engines.engine(of: machine) }
+    func machineEvents() async -> AsyncStream<EngineEvent> { await engines.machineEvents() }
+}

@@ -1,0 +1,135 @@
+import Localization
+import POSIX
+@testable import Agreement
+import Basics
+@testable import CLI
+import Cells
+import ClusterSession
+@testable import Console
+@testable import ConsoleLoop
+import Hosting
+import Operations
+import Reports
+import SwarmModel
+import SwarmStore
+import Synchronization
+
+/// One run of skep's own subcommand or console action in this process, on a simulated clock.
+final class SubcommandRun: Sendable {
+    struct Result: Sendable {
+        var code: Int32 = 0
+        var output: [String] = []
+        /// A problem that `status` reported about the command's own temporary change.
+        var ownProblem: String?
+    }
+
+    /// The user presses Ctrl-C after this long, and skep gets the same time again to end.
+    private static let timeLimit = Duration.seconds(100)
+    private static let step = Duration.seconds(1)
+
+    private let session: SequenceSession
+    private let start: SequenceSwarm
+    private let result = Mutex(Result())
+    private let checkedWrites = Mutex(0)
+    /// The swarm at the moment when the command was killed.
+    private let remains = Mutex<SequenceSwarm?>(nil)
+
+    private init(_ session: SequenceSession) {
+        self.session = session
+        start = session.swarm
+    }
+
+    /// Runs `skep ARGUMENTS`, or `:rotate SECRET FILE`.
+    static func run(_ words: [String], on swarm: inout SequenceSwarm, engines: HostSession) async
+        -> Result
+    {
+        let run = SubcommandRun(SequenceSession(swarm, engines: engines))
+        let task = Task { await StepPause.$wait.withValue(run.pause) { await run.perform(words) } }
+        let clock = Task { await run.keepClockRunning(for: task) }
+        let code = await task.value
+        clock.cancel()
+        swarm = run.remains.withLock { $0 } ?? run.session.swarm
+        var result = run.result.withLock { $0 }
+        result.code = code
+        return result
+    }
+
+    private func perform(_ words: [String]) async -> Int32 {
+        let environment = SystemEnvironment(session: session, screen: nil, theme: "")
+        if words[0] == ":rotate" {
+            let rotation = DataRotation(
+                kind: .secret,
+                name: words[1],
+                newName: nil,
+                path: words[2],
+                in: session.snapshot().store
+            )
+            let outcome = await environment.rotate(rotation, isStopped: { false }, report: record)
+            if case .failed(let error) = outcome { record(SafeText(sanitizing: error.message)) }
+            return outcome == .done ? 0 : 1
+        }
+        let channel = SubcommandChannel { [self] report in
+            switch report {
+            case .line(let text, _), .rejected(let text): record(text)
+            default: break
+            }
+        }
+        return await environment.runSubcommand(
+            SubcommandCall(Array(words.dropFirst()), title: ""),
+            on: channel
+        )
+    }
+
+    @Sendable private func record(_ line: SafeText) {
+        result.withLock { $0.output.append(line.string) }
+    }
+
+    /// A copy takes no cluster time, so that the result does not depend on the speed of this machine.
+    @Sendable private func pause(_ time: Duration, hasEffects: Bool) async {
+        if hasEffects {
+            return await Task { try? await Task.sleep(for: .milliseconds(1)) }.value ?? ()
+        }
+        lookForOwnProblem()
+        session.advance(by: Self.step)
+        if isOverdue { withUnsafeCurrentTask { $0?.cancel() } }
+        if session.now - start.now >= Self.timeLimit * 2 { kill() }
+    }
+
+    private var isOverdue: Bool { session.now - start.now >= Self.timeLimit }
+
+    /// A task cannot be killed, but it ends once its services are gone.
+    private func kill() {
+        remains.withLock { $0 = $0 ?? session.swarm }
+        session.removeServices()
+    }
+
+    /// A command can also poll the cluster outside of an operation, which takes real time.
+    private func keepClockRunning(for command: Task<Int32, Never>) async {
+        var last = session.now
+        while (try? await Task.sleep(for: .seconds(2))) != nil {
+            if session.now == last { session.advance(by: Self.step * 2) }
+            last = session.now
+            if isOverdue { command.cancel() }
+        }
+    }
+
+    /// Looks once after each write, as the console's header would.
+    private func lookForOwnProblem() {
+        let swarm = session.swarm
+        let isNew = checkedWrites.withLock { checked in
+            defer { checked = swarm.writeCount }
+            return checked != swarm.writeCount
+        }
+        guard isNew, swarm.services.contains(where: { $0.spec.marker != nil }), start.isHealthy(),
+            !isOverdue
+        else { return }
+        let kinds: [Finding.Kind] = [.marker, .deployment, .drain, .rebalance]
+        let problem = FindingList(session.snapshot(), at: .now).problems.first {
+            kinds.contains($0.kind)
+        }
+        result.withLock {
+            $0.ownProblem = $0.ownProblem ?? problem.map { "\($0.name) \($0.message)" }
+        }
+        CheckTally.count(.ownOperation)
+    }
+}
