@@ -12,7 +12,7 @@ extension SequencePlayer {
     mutating func prepare() throws {
         try swarm.perform(.createSecret(SecretSpec(name: "key", data: .plain([1]))))
         if stack.hasData, stack != .slots {
-            try useOnly([SequenceStack.home])
+            try useOnly([stack.home])
             // Swarm prefers another node for a new task, so the data is safe only with a pin.
             try docker("service create -d --name neighbor --replicas 3 plain:1")
         }
@@ -57,11 +57,14 @@ extension SequencePlayer {
         for tag in ["crash", "1"] {
             try docker("service update -d --image \(stack.repository):\(tag) \(main.name)")
         }
-        if stack.hasData, let second = swarm.store.nodes.first(where: { $0.displayName == "node2" })
+        if stack.hasData,
+            let second = swarm.store.nodes.first(where: {
+                $0.displayName == "node1" && $0.displayName != stack.home
+            })
         {
             try swarm.perform(
                 .createVolume(
-                    NewVolume(name: stack == .slots ? "shop_data1" : "shop_data", node: second.id)
+                    NewVolume(name: stack == .slots ? "shop_data2" : "shop_data", node: second.id)
                 )
             )
         }

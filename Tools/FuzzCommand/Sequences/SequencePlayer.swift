@@ -17,13 +17,6 @@ struct SequenceViolation: Error, Sendable {
 
 /// Plays actions on a swarm, and judges each of them. A copy continues the same sequence in another way.
 struct SequencePlayer: Sendable {
-    /// The last step that changed the swarm, which is responsible for the containers that start.
-    private struct Cause {
-        let step: SequenceStep
-        let before: SequenceSwarm
-        let output: [String]
-    }
-
     /// The time in which a user looks at a failure, or waits for a command that has not waited.
     static let pause = Duration.seconds(45)
 
@@ -37,7 +30,7 @@ struct SequencePlayer: Sendable {
     private(set) var trace: [String] = []
     /// A wrong exit code or report of the last action, which does not end the sequence.
     private(set) var wrongReport: SequenceViolation?
-    private var cause: Cause?
+    private var cause: SequenceCause?
     let directory: String
     let engines: HostSession
 
@@ -103,7 +96,7 @@ struct SequencePlayer: Sendable {
             result = await SubcommandRun.run(step.words, on: &swarm, engines: engines)
         }
         if swarm.writeCount != before.writeCount {
-            cause = Cause(step: step, before: before, output: result.output)
+            cause = SequenceCause(step: step, before: before, output: result.output)
         }
         trace.append("$ " + step.words.joined(separator: " "))
         trace += (result.output + ["exit code \(result.code) after \(swarm.now - before.now)"]).map
@@ -129,7 +122,7 @@ struct SequencePlayer: Sendable {
 
     private mutating func checkData() async throws {
         guard !hasLostData, let (check, detail) = swarm.writers?.harm, let cause else { return }
-        guard let excuse = await excuse(for: check, by: cause) else {
+        guard let excuse = await cause.excuse(for: check, in: swarm, engines: engines) else {
             throw violation(check, by: cause.step.name, detail)
         }
         CheckTally.excuse(check, excuse)
@@ -137,27 +130,18 @@ struct SequencePlayer: Sendable {
         hasLostData = true
     }
 
-    private func excuse(for check: GuaranteeViolation.Check, by cause: Cause) async -> String? {
-        if cause.step.isDocker, cause.step.name != "fix" { return "another client" }
-        if cause.step.acceptsDataLoss { return "--accept" }
-        guard let preview = cause.step.preview else { return nil }
-        var copy = cause.before
-        let json = await SubcommandRun.run(preview, on: &copy, engines: engines).output.drop {
-            $0 != "{"
-        }
-        let hasWarned = TypedWarning.all(in: json.joined()).contains {
-            $0.predicts(check, of: SequenceStack.main) && cause.output.contains($0.message)
-        }
-        return hasWarned ? "typed warning" : nil
-    }
-
     // MARK: - Command lines
 
-    private var usedNode: Node? {
-        swarm.main.flatMap { swarm.serving($0).first?.nodeID }.flatMap { swarm.store.node($0) }
+    /// A safe drain of the only manager would always be refused.
+    private var usedWorker: Node? {
+        let tasks = swarm.main.map { swarm.serving($0) } ?? []
+        return swarm.store.nodes.filter { node in
+            node.spec.role == .worker && tasks.contains { $0.nodeID == node.id }
+        }
+        .min { $0.displayName < $1.displayName }
     }
 
-    /// The second node can have an old copy of the volume, and the third has none.
+    /// The node that has no copy of the volume, even after a past.
     private var spareNode: Node? { swarm.store.nodes.first { $0.displayName == "node3" } }
 
     private func step(for action: SequenceAction) throws -> SequenceStep {
@@ -165,7 +149,7 @@ struct SequencePlayer: Sendable {
         let newTag = "\(sequence.actions.count + 1)"
         let tag = action.crashes ? "crash" : newTag
         let image = "\(stack.repository):\(tag)"
-        let node = usedNode?.displayName ?? SequenceStack.home
+        let node = usedWorker?.displayName ?? stack.home
         func skep(_ line: String, preview: String? = nil) -> SequenceStep {
             SequenceStep(name, "skep " + line, preview: preview.map { "skep " + $0 })
         }

@@ -21,7 +21,6 @@ enum SequenceStack: String, CaseIterable, Sendable {
     case client
 
     static let main = "shop_main"
-    static let home = "node1"
 
     static let catalog: ImageCatalog = {
         var steady = ImageProfile()
@@ -37,6 +36,8 @@ enum SequenceStack: String, CaseIterable, Sendable {
     }()
 
     var nodeCount: Int { self == .single ? 1 : 3 }
+    /// The first node of a database.
+    var home: String { self == .single ? "node1" : "node2" }
     var hasData: Bool { [.database, .constrained, .single, .slots].contains(self) }
     var repository: String { [.web, .rollback, .slots].contains(self) ? "plain" : "store" }
 
@@ -49,7 +50,7 @@ enum SequenceStack: String, CaseIterable, Sendable {
     }
 
     /// The node that the first version of the stack file selects.
-    var constraints: [String] { self == .constrained ? ["node.hostname == \(Self.home)"] : [] }
+    var constraints: [String] { self == .constrained ? ["node.hostname == \(home)"] : [] }
 
     var actions: [SequenceAction] {
         let common: [SequenceAction] = [.release, .crash, .stop, .start, .undo]

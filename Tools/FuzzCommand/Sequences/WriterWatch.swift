@@ -13,6 +13,8 @@ struct WriterWatch: Sendable {
     private var started: Set<TaskID> = []
     /// The node to which a running command moves the volume.
     var destination: NodeID?
+    /// Whether the harm came from Swarm's restart of a crashed slot, which no constraint can keep on its node.
+    private(set) var isUnavoidable = false
     /// The first harm, after which there is no single newest copy.
     private(set) var harm: (check: GuaranteeViolation.Check, detail: String)?
 
@@ -34,6 +36,12 @@ struct WriterWatch: Sendable {
             let volume = volume(of: task)
             if homes[volume] == nil || node == destination { homes[volume] = node }
             if let home = homes[volume], home != node {
+                isUnavoidable =
+                    hasVolumePerSlot
+                    && world.store.tasks(of: service).contains {
+                        $0.slot == task.slot && $0.state == .failed
+                            && $0.specVersion == task.specVersion
+                    }
                 let names = [node, home].map { world.store.node($0)?.displayName ?? "" }
                 harm = (
                     .missingData,
