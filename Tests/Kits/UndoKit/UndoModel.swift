@@ -33,7 +33,9 @@ package struct UndoModel: Sendable {
         worked[name]?.last { $0 != tag }
     }
 
-    /// Judges an undo of some services. A refusal changes nothing, and so is never a fault.
+    /// Judges an undo of some services.
+    ///
+    /// A refusal changes nothing, and so is never a fault.
     package func fault(from before: Stack, to after: Stack) -> Fault? {
         for (name, tag) in after.sorted(by: <) where tag != before[name] {
             guard worked[name]?.contains(tag) == true,

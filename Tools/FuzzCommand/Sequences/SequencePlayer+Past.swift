@@ -70,7 +70,7 @@ extension SequencePlayer {
         }
     }
 
-    /// Pauses the other nodes, so that the past leaves the data where it is.
+    /// Pauses the other nodes, so that the data stays on its node.
     private mutating func useOnly(_ names: [String]) throws {
         for node in swarm.store.nodes {
             var spec = node.spec

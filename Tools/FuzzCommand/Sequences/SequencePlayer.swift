@@ -15,7 +15,9 @@ struct SequenceViolation: Error, Sendable {
     let trace: [String]
 }
 
-/// Plays actions on a swarm, and judges each of them. A copy continues the same sequence in another way.
+/// Plays actions on a swarm, and judges each of them.
+///
+/// A copy continues the same sequence in another way.
 struct SequencePlayer: Sendable {
     /// The time in which a user looks at a failure, or waits for a command that has not waited.
     static let pause = Duration.seconds(45)

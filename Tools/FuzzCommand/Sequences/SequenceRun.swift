@@ -44,7 +44,8 @@ struct SequenceRun: Sendable {
         let outcomes = try await withThrowingTaskGroup(of: Outcome.self) { group in
             var outcomes: [Outcome] = []
             for (index, beginning) in beginnings.enumerated() {
-                if index >= ProcessInfo.processInfo.activeProcessorCount,
+                // A volume move also waits in real time.
+                if index >= 2 * ProcessInfo.processInfo.activeProcessorCount,
                     let outcome = try await group.next()
                 {
                     outcomes.append(outcome)

@@ -13,7 +13,7 @@ import UncheckedWrites
 
 /// Shows a ``SequenceSwarm`` to a command as a real swarm would: with the Engine API's data and with estimates.
 ///
-/// The swarm's clock stands still until ``advance(by:)``.
+/// Only ``advance(by:)`` moves the swarm's clock.
 final class SequenceSession: ClusterSession {
     private let state: Mutex<SequenceSwarm>
     private let mirror = Mutex<(edition: UInt64, store: Store)?>(nil)

@@ -129,7 +129,9 @@ extension SequenceSwarm {
 }
 
 extension World {
-    /// When a task's process started, or `nil` if it does not run. A process that is stopping still runs.
+    /// When a task's process started, or `nil` if it does not run.
+    ///
+    /// A process that is stopping still runs.
     func startOfContainer(of task: SwarmTask) -> Moment? {
         agents.container(of: task.id, now: now)?.startedAt.flatMap { $0 <= now ? $0 : nil }
     }

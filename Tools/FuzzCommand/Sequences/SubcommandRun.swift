@@ -89,6 +89,7 @@ final class SubcommandRun: Sendable {
         if hasEffects {
             return await Task { try? await Task.sleep(for: .milliseconds(1)) }.value ?? ()
         }
+        await Task.yield()
         lookForOwnProblem()
         session.advance(by: Self.step)
         if isOverdue { withUnsafeCurrentTask { $0?.cancel() } }

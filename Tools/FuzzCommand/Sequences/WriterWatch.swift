@@ -8,7 +8,9 @@ import SwarmWorld
 struct WriterWatch: Sendable {
     private let service: ServiceID
     private let hasVolumePerSlot: Bool
-    /// The node of each slot's volume. A shared volume has the key 0.
+    /// The node of each slot's volume.
+    ///
+    /// A shared volume has the key 0.
     private var homes: [Int: NodeID] = [:]
     private var started: Set<TaskID> = []
     /// The node to which a running command moves the volume.
