@@ -187,7 +187,7 @@ images:
   # ---------------------------------------------------------------- well-known images
   nginx:
     note: The web server.
-    tags: [latest, stable, mainline, alpine, "1.*", "stable-*", "mainline-*"]
+    tags: [<any>]
     size: 188MB
     ports: [80/tcp]
     start: 0.1s..0.3s
@@ -209,7 +209,7 @@ images:
 
   redis:
     note: The key-value store.
-    tags: [latest, alpine, "6*", "7*", "8*"]
+    tags: [<any>]
     size: 117MB
     ports: [6379/tcp]
     volumes: [/data]
@@ -228,7 +228,9 @@ images:
 
   postgres:
     note: PostgreSQL.
-    tags: [latest, alpine, "11*", "12*", "13*", "14*", "15*", "16*", "17*"]
+    tags:
+      "18*": {volumes: [/var/lib/postgresql]}
+      <any>:
     size: 438MB
     ports: [5432/tcp]
     volumes: [/var/lib/postgresql/data]
@@ -245,7 +247,7 @@ images:
 
   alpine:
     note: A minimal image with a shell. Exits immediately unless the service sets a command.
-    tags: [latest, edge, "3*"]
+    tags: [<any>]
     size: 8MB
     start: 0.05s..0.15s
     stop: {time: 11s, code: 143}
@@ -257,7 +259,7 @@ images:
 
   busybox:
     note: Like alpine, but smaller.
-    tags: [latest, stable, musl, glibc, uclibc, "1*"]
+    tags: [<any>]
     size: 4MB
     start: 0.05s..0.15s
     stop: {time: 11s, code: 143}
@@ -266,7 +268,7 @@ images:
 
   hello-world:
     note: Prints a greeting and exits.
-    tags: [latest, linux]
+    tags: [<any>]
     size: 1MB
     start: 0.05s..0.1s
     exits:

@@ -1,7 +1,7 @@
 # Create a swarm on a single Docker host, then add and remove a second node.
 title:
   en: Create a swarm
-  ko: 한 대로 시작하는 스웜
+  ko: 스웜 만들기
 about:
   en: Create a swarm, add a second node with a join token, then remove it.
   ko: 명령 한 줄로 스웜을 만들고, 두 번째 컴퓨터를 토큰으로 불러들였다가 다시 내보냅니다.

@@ -1,7 +1,7 @@
 # Create a service, then see how Swarm replaces a container that is removed.
 title:
   en: Run your first service
-  ko: 첫 서비스, 그리고 컨테이너 없애 보기
+  ko: 첫 서비스 실행하기
 about:
   en: Set the number of replicas, and watch Swarm replace a killed container.
   ko: 몇 개가 돌아야 하는지만 말하면, 하나가 죽어도 스웜이 그 수를 지킵니다.

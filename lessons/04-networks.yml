@@ -1,7 +1,7 @@
 # Services on an overlay network reach each other by name, on any node.
 title:
   en: Overlay networks and service discovery
-  ko: 오버레이 네트워크와 이름
+  ko: 오버레이 네트워크와 서비스 디스커버리
 about:
   en: Connect services to a network so that they can find each other by name.
   ko: 같은 네트워크에 있는 서비스끼리는 이름으로 통하고, 바깥에서는 있는 줄도 모릅니다.

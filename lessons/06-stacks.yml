@@ -1,7 +1,7 @@
 # Deploy an application from a stack file, update it from a second file, and remove it.
 title:
   en: Deploy and update stacks
-  ko: 스택, 첫 버전과 다음 버전
+  ko: 스택 배포와 업데이트
 about:
   en: Define an application in a file, and let Swarm apply your changes.
   ko: 애플리케이션을 파일 하나에 적습니다. 파일을 고치면 무엇을 바꿀지는 스웜이 알아냅니다.

@@ -1,7 +1,7 @@
 # Keep data in a volume, and pin the database to the node that has the volume.
 title:
   en: Volumes and placement constraints
-  ko: 볼륨, 그리고 데이터 곁에 묶어 두기
+  ko: 볼륨과 배치 제약 조건
 about:
   en: Store data in a volume, and pin a database to the node that has it.
   ko: 컨테이너는 옮겨 다녀도 데이터는 못 따라갑니다. 데이터베이스를 데이터가 있는 노드에 묶어 둡니다.

@@ -1,181 +1,212 @@
-# A version that starts healthy and then fails: automatic rollback, and how to avoid downtime during it.
+# Release a version that starts healthy and then fails, with two values of `failure_action`.
+# Saved progress refers to the names of the steps, so they must not change.
 title:
   en: Automatic rollbacks
-  ko: 실패하면 스스로 되돌아가는 릴리스
+  ko: 자동 롤백
 about:
   en: Let Swarm detect a broken release and roll it back quickly.
-  ko: 버전 5는 망가졌는데 아무도 모릅니다. 스웜이 알아채고 되돌리게 하고, 돌아오는 길을 짧게 만듭니다.
-minutes: 15
+  ko: 스웜이 고장 난 릴리스를 감지해 빠르게 롤백하게 합니다.
+minutes: 10
 knows:
-  - docker stack deploy -c
-  - docker service inspect --pretty
-  - docker service ls
-  - docker-compose -f FILE config > stack.yml
+  - "docker stack deploy -c"
+  - ":cat"
+  - ":edit"
 
 start:
   nodes: 3
   do:
-    - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/prod-update-config.yml -f numbers/v3.yml config > stack.yml
     - docker stack deploy -c stack.yml numbers
     - wait 30s
   files:
-    numbers/docker-compose.yml: {from: ../stacks/numbers/docker-compose.yml}
-    numbers/prod.yml: {from: ../stacks/numbers/prod.yml}
-    numbers/prod-healthcheck.yml: {from: ../stacks/numbers/prod-healthcheck.yml}
-    numbers/prod-update-config.yml: {from: ../stacks/numbers/prod-update-config.yml}
-    numbers/prod-rollback-config.yml: {from: ../stacks/numbers/prod-rollback-config.yml}
-    numbers/prod-full.yml: {from: ../stacks/numbers/prod-full.yml}
-    numbers/v3.yml: {from: ../stacks/numbers/v3.yml}
-    numbers/v5.yml: {from: ../stacks/numbers/v5.yml}
-    numbers/v5-bad.yml: {from: ../stacks/numbers/v5-bad.yml}
+    stack.yml: |
+      version: "3.7"
+      services:
+        numbers-api:
+          image: diamol/numbers-api:v3
+          deploy:
+            replicas: 6
+            update_config:
+              parallelism: 2
+              order: stop-first
+              monitor: 30s
+              failure_action: pause
+            rollback_config:
+              parallelism: 6
+              order: start-first
+          healthcheck:
+            test: [CMD, dotnet, Utilities.HttpCheck.dll]
+            interval: 2s
+            retries: 2
+            start_period: 5s
+    solutions/1.yml: |
+      version: "3.7"
+      services:
+        numbers-api:
+          image: diamol/numbers-api:v5
+          deploy:
+            replicas: 6
+            update_config:
+              parallelism: 2
+              order: stop-first
+              monitor: 30s
+              failure_action: pause
+            rollback_config:
+              parallelism: 6
+              order: start-first
+          healthcheck:
+            test: [CMD, dotnet, Utilities.HttpCheck.dll]
+            interval: 2s
+            retries: 2
+            start_period: 5s
+    solutions/2.yml: |
+      version: "3.7"
+      services:
+        numbers-api:
+          image: diamol/numbers-api:v3
+          deploy:
+            replicas: 6
+            update_config:
+              parallelism: 2
+              order: stop-first
+              monitor: 30s
+              failure_action: rollback
+            rollback_config:
+              parallelism: 6
+              order: start-first
+          healthcheck:
+            test: [CMD, dotnet, Utilities.HttpCheck.dll]
+            interval: 2s
+            retries: 2
+            start_period: 5s
+    solutions/3.yml: |
+      version: "3.7"
+      services:
+        numbers-api:
+          image: diamol/numbers-api:v5
+          deploy:
+            replicas: 6
+            update_config:
+              parallelism: 2
+              order: stop-first
+              monitor: 30s
+              failure_action: rollback
+            rollback_config:
+              parallelism: 6
+              order: start-first
+          healthcheck:
+            test: [CMD, dotnet, Utilities.HttpCheck.dll]
+            interval: 2s
+            retries: 2
+            start_period: 5s
+    solutions/question.yml: |
+      version: "3.7"
+      services:
+        numbers-api:
+          image: diamol/numbers-api:v5
+          deploy:
+            replicas: 8
+            update_config:
+              parallelism: 2
+              order: stop-first
+              monitor: 30s
+              failure_action: rollback
+            rollback_config:
+              parallelism: 6
+              order: start-first
+          healthcheck:
+            test: [CMD, dotnet, Utilities.HttpCheck.dll]
+            interval: 2s
+            retries: 2
+            start_period: 5s
 
 steps:
   - name: fail
     text:
       en: |
-        Version 3 is running. Version 5 passed its tests, but its API fails after a few requests. Release it anyway to
-        see how Swarm reacts.
+        Version 5 passed its tests, but it fails after a few requests. `failure_action` in `update_config` decides
+        what Swarm does then.
 
-        Merge these files from `numbers/` into `stack.yml`: `docker-compose.yml`, `prod.yml`, `prod-healthcheck.yml`,
-        `prod-update-config.yml` and `v5-bad.yml`. Deploy it once as `numbers`. Then press `z` on
-        `numbers_numbers-api`, and watch without making changes.
+        Use `:edit stack.yml` to change only the image tag, to `v5`. Run `:docker stack deploy -c stack.yml numbers`,
+        then press `5` and watch.
       ko: |
-        지금은 버전 3이 돌고, 버전 5는 테스트를 모두 통과했습니다. 그런데 테스트가 놓친 결함이 있습니다. API가 요청 몇
-        번이면 멈춥니다. 모르는 셈 치고 내보내 보세요.
+        버전 5는 테스트를 통과했지만 요청을 몇 번 받으면 고장 납니다. 그때 스웜이 할 일은
+        `update_config`의 `failure_action`이 정합니다.
 
-        `numbers/`의 `docker-compose.yml`, `prod.yml`, `prod-healthcheck.yml`, `prod-update-config.yml`,
-        `v5-bad.yml`을 `stack.yml`로 합쳐 `numbers`로 한 번만 배포하세요. 그다음엔 손을 떼고 `numbers_numbers-api`에서
-        `z`를 눌러 스웜이 어떻게 하는지 끝까지 지켜보세요.
+        `:edit stack.yml`로 이미지 태그만 `v5`로 바꾸세요. `:docker stack deploy -c
+        stack.yml numbers`를 실행한 뒤 `5`를 누르고 지켜보세요.
     goal:
       - service: numbers_numbers-api
-        update: rollback_completed
-      - tasks: 6
-        service: numbers_numbers-api
-        image: diamol/numbers-api:v3
-        state: running
-        say: {en: six API replicas run version 3, ko: 버전 3으로 도는 API 여섯 개}
-      - all:
-          - once: [{service: numbers_numbers-api, image: "diamol/numbers-api:v5", update-failure-action: rollback}]
-          - once:
-              - any:
-                  - {tasks: ">= 1", image: "diamol/numbers-api:v5", state: failed}
-                  - {tasks: ">= 1", image: "diamol/numbers-api:v5", state: complete}
-        say: {en: version 5 failed and triggered the rollback, ko: 버전 5가 실패해 자동 롤백됨}
+        image: diamol/numbers-api:v5
+        update: paused
+        say: {en: Swarm pauses the update to version 5, ko: 스웜이 버전 5 업데이트를 일시 중지}
+      - not: [{service: numbers_numbers-api, since-begin: new}]
+        say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
       - when:
-          - service: numbers_numbers-api
-            image: diamol/numbers-api:v5
-            update-parallelism: 1
+          - any:
+              - not: [{service: numbers_numbers-api}]
+              - {service: numbers_numbers-api, since-begin: new}
         say:
           en: |
-            You left out `prod-update-config.yml`, so each replica is monitored for only 5 seconds. This bug takes
-            longer to appear, so the update continues while replicas fail. Restore version 3 with undo, or deploy the
-            five files with `v3.yml`. Then try again.
+            You removed the service, which causes downtime. A rolling update changes the running service instead.
+            Restart the step with `F2`, then `a`.
           ko: |
-            `prod-update-config.yml`이 빠졌습니다. 그러면 레플리카마다 5초만 지켜보는데, 이 결함은 더 늦게 드러납니다.
-            업데이트는 계속 나아가고 뒤에서는 레플리카가 죽어 나갑니다. 되돌리기를 누르거나 다섯 파일에 `v3.yml`을
-            넣어 버전 3으로 돌아온 다음 다시 해 보세요.
+            서비스를 지우면 중단이 생깁니다. 롤링 업데이트는 실행 중인 서비스를 바꿉니다. `F2`와 `a`를 차례로
+            눌러 단계를 다시 시작하세요.
         try:
-          - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/v5-bad.yml config > stack.yml
-          - docker stack deploy -c stack.yml numbers
+          - docker stack rm numbers
       - when:
           - service: numbers_numbers-api
-            image: diamol/numbers-api:v5
-            update: none
-          - tasks: ">= 1"
-            service: numbers_numbers-api
-            image: diamol/numbers-api:v5
-            state: running
+            update-failure-action: rollback
         say:
           en: |
-            You submitted the update twice. Swarm treats the second as a new update, so the previous spec is now also
-            version 5 and a rollback cannot help. Undo, and deploy only once.
+            You are a step ahead. See first what `failure_action: pause` does. Set it again, and deploy `v5`.
           ko: |
-            같은 주문을 두 번 넣었습니다. 스웜은 두 번째도 새 주문으로 받아서, 기억하는 이전 상태마저 버전 5가
-            되었습니다. 되돌아갈 곳이 없어진 것입니다. 되돌리기를 누르고 한 번만 배포하세요.
+            한 단계 앞서갔습니다. 먼저 `failure_action: pause`가 하는 일을 보세요. 그 값으로
+            되돌리고 `v5`를 배포하세요.
         try:
-          - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/prod-update-config.yml -f numbers/v5-bad.yml config > stack.yml
-          - docker stack deploy -c stack.yml numbers
-          - wait 3s
-          - docker service update --detach numbers_numbers-api
-      - when:
-          - {service: numbers_numbers-api, update: rollback_completed}
-          - not:
-              - once: [{service: numbers_numbers-api, image: "diamol/numbers-api:v5", update-failure-action: rollback}]
-              - once:
-                  - any:
-                      - {tasks: ">= 1", image: "diamol/numbers-api:v5", state: failed}
-                      - {tasks: ">= 1", image: "diamol/numbers-api:v5", state: complete}
-        say:
-          en: |
-            The service rolled back, but not because Swarm detected a failure in version 5. Deploy the five files, and
-            wait without making changes.
-          ko: |
-            서비스가 롤백되었지만 스웜이 버전 5의 실패를 감지한 것은 아닙니다. 다섯 파일을 배포한 다음 아무것도 바꾸지
-            말고 기다리세요.
-        try:
-          - docker service update --detach --label-add note=test numbers_numbers-api
-          - docker service rollback --detach numbers_numbers-api
-          - wait 90s
+          - docker service update --detach --update-failure-action rollback numbers_numbers-api
     hints:
-      - en: Use the commands from the last lesson, with a different version file at the end.
-        ko: 지난 수업의 릴리스에서 마지막 버전 파일만 바꾸면 됩니다.
-      - en: Type `docker-compose`, then five `-f` options with files from `numbers/`, then `config > stack.yml`.
-        ko: "`docker-compose` 뒤에 `-f`와 `numbers/`의 파일을 다섯 번 쓰고, `config > stack.yml`로 끝냅니다."
-      - en: Then run `docker stack deploy -c stack.yml numbers`, and wait about 30 seconds.
-        ko: "그다음 `docker stack deploy -c stack.yml numbers`를 치고 30초쯤 기다리세요."
+      - en: "Deploy once and wait. The new tasks pass their first health checks, and fail a few seconds later."
+        ko: "한 번만 배포하고 기다리세요. 새 태스크는 처음 헬스 체크를 통과하고 몇 초 뒤에 실패합니다."
+      - en: "`:cat solutions/1.yml` shows the finished file. Deploy yours with `:docker stack deploy -c stack.yml numbers`."
+        ko: "완성된 파일은 `:cat solutions/1.yml`로 볼 수 있습니다. 배포는 `:docker stack deploy -c stack.yml numbers`입니다."
     solution:
       docker:
-        - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/prod-update-config.yml -f numbers/v5-bad.yml config > stack.yml
+        - cat solutions/1.yml > stack.yml
         - docker stack deploy -c stack.yml numbers
+        - wait 20s
       keys:
-        - ":docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/prod-update-config.yml -f numbers/v5-bad.yml config > stack.yml<enter>"
+        - ":cat solutions/1.yml > stack.yml<enter>"
         - ":docker stack deploy -c stack.yml numbers<enter>"
         - <enter>
         - <enter>
     explanation:
       en: |
-        The new replicas became healthy, then failed within the one-minute monitoring period. One failure is enough,
-        so Swarm rolled back to version 3.
-
-        However, all six were replaced before the bug appeared, and the rollback went one at a time, so the API was
-        almost down for a few seconds. The dialog can predict this failure only in a simulation. Check the result with
-        `docker service inspect --pretty numbers_numbers-api`.
+        A new task failed within the 30 seconds of `monitor`. With `pause`, the default, Swarm stops the update and
+        leaves the rest to you. The replicas that already have version 5 keep failing.
       ko: |
-        새 레플리카는 뜨고, 괜찮다고 답하고, 그러다 지켜보는 1분 안에 쓰러졌습니다. 하나면 충분합니다. 스웜은 묻지도
-        않고 버전 3으로 돌아갔습니다.
-
-        다만 깔끔하진 않았습니다. 결함이 드러났을 때는 이미 여섯 개가 다 바뀌었고, 하나씩 되돌리느라 몇 초 동안 API가
-        거의 없었습니다. 확인 창은 시뮬레이션에서만 이 실패를 예측할 수 있습니다. 지나간 일은
-        `docker service inspect --pretty numbers_numbers-api`에 나옵니다.
+        새 태스크가 `monitor`의 30초 안에 실패했습니다. 기본값인 `pause`에서는 스웜이 업데이트를 멈추고
+        나머지를 사람에게 맡깁니다. 이미 버전 5가 된 레플리카는 계속 실패합니다.
 
   - name: back
     text:
       en: |
-        `numbers/prod-rollback-config.yml` speeds up rollbacks: all six replicas at once, new tasks first. Swarm uses
-        the rollback settings of the spec that it restores, so you must add them to the working release.
-
-        Release `v3.yml` again with this file before it, six files in total. This also fixes the web service. It still
-        runs version 5, because each service rolls back separately and the web service did not fail.
+        Repair the service, and prepare it for the next bad release. In `stack.yml`, set the image tag back to `v3`,
+        and set `failure_action` to `rollback`. Deploy again.
       ko: |
-        `numbers/prod-rollback-config.yml`은 돌아오는 길을 줄여 줍니다. 여섯 개를 한꺼번에, 새것부터 띄웁니다. 그럼
-        어느 릴리스에 넣어야 할까요? 스웜은 이전 정의로 돌아가면서 거기 적힌 롤백 설정을 따릅니다. 그러니 잘 도는 쪽에
-        미리 넣어 두어야 합니다.
-
-        이 파일을 `v3.yml` 앞에 넣어 여섯 파일로 다시 내보내세요. 웹도 버전 3으로 돌아옵니다. 롤백은 서비스마다
-        따로라서, 탈이 없던 웹은 버전 5에 남아 있었습니다.
+        서비스를 복구하고 다음 고장에 대비하세요. `stack.yml`에서 이미지 태그를 `v3`으로 되돌리고
+        `failure_action`을 `rollback`으로 바꾼 뒤 다시 배포하세요.
     goal:
       - service: numbers_numbers-api
+        update-failure-action: rollback
+        say: {en: "the service is deployed with failure_action: rollback", ko: "failure_action: rollback 설정으로 배포"}
+      - service: numbers_numbers-api
         image: diamol/numbers-api:v3
-        replicas: ">= 1"
-        rollback-parallelism: 6
-        rollback-order: start-first
+        replicas: 6
+        updated: all
         running: all
-      - tasks: 3
-        service: numbers_numbers-web
-        image: diamol/numbers-web:v3
-        state: running
-        say: {en: three web tasks run version 3, ko: 버전 3으로 도는 웹 셋}
+        say: {en: six replicas run version 3, ko: 레플리카 여섯 개가 버전 3 실행}
       - not: [{service: numbers_numbers-api, since-begin: new}]
         say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
@@ -185,102 +216,69 @@ steps:
               - {service: numbers_numbers-api, since-begin: new}
         say:
           en: |
-            You removed `numbers_numbers-api`, which causes downtime and deletes its history. Change the running
-            service instead. Restart the step with `F2`, then `a`.
+            You removed the service, which causes downtime. A rolling update changes the running service instead.
+            Restart the step with `F2`, then `a`.
           ko: |
-            `numbers_numbers-api` 서비스를 지웠습니다. 그러면 서비스가 중단되고 이력도 사라집니다. 실행 중인 서비스를
-            변경해야 합니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
+            서비스를 지우면 중단이 생깁니다. 롤링 업데이트는 실행 중인 서비스를 바꿉니다. `F2`와 `a`를 차례로
+            눌러 단계를 다시 시작하세요.
         try:
           - docker stack rm numbers
-          - wait 20s
-          - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/prod-update-config.yml -f numbers/prod-rollback-config.yml -f numbers/v3.yml config > stack.yml
-          - docker stack deploy -c stack.yml numbers
-          - wait 40s
       - when:
-          - tasks: ">= 1"
-            service: numbers_numbers-api
-            image: diamol/numbers-api:v5
-            since-begin: new
+          - {service: numbers_numbers-api, image: "diamol/numbers-api:v5", update-failure-action: rollback}
         say:
           en: |
-            You added the settings to version 5. When it fails, Swarm restores the previous spec, which does not have
-            them, so the rollback is as slow as before. Wait for it to finish, then release `v3.yml` with the
-            settings.
+            The tag is still `v5`. A rollback restores only the previous spec, which is now version 5 too. Set the tag
+            to `v3`, and deploy again.
           ko: |
-            새 설정을 버전 5와 함께 내보냈습니다. 실패하면 스웜은 이전 정의로 돌아가는데, 거기에는 이 설정이 없습니다.
-            그래서 이번에도 느립니다. 잠잠해지면 `v3.yml`과 함께 내보내세요.
+            태그가 아직 `v5`입니다. 롤백은 바로 이전 정의만 복원하는데, 이제 그것도 버전 5입니다. 태그를
+            `v3`으로 바꾸고 다시 배포하세요.
         try:
-          - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/prod-update-config.yml -f numbers/prod-rollback-config.yml -f numbers/v5-bad.yml config > stack.yml
-          - docker stack deploy -c stack.yml numbers
-      - when:
-          - service: numbers_numbers-api
-            since-begin: changed
-            image: diamol/numbers-api:v3
-            rollback-parallelism: 1
-        say:
-          en: |
-            Both services are set to version 3, but rollbacks are still slow because you left out
-            `prod-rollback-config.yml`. Add it and deploy again.
-          ko: |
-            모두 버전 3이 된 것은 맞습니다. 그런데 돌아오는 길은 아직 느린 그대로입니다. `prod-rollback-config.yml`이
-            빠졌습니다. 넣어서 다시 배포하세요.
-        try:
-          - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/v3.yml config > stack.yml
-          - docker stack deploy -c stack.yml numbers
+          - docker service update --detach --update-failure-action rollback numbers_numbers-api
     hints:
-      - en: Use the same two commands. Version 3 works, so this release is safe.
-        ko: 같은 명령 두 개입니다. 버전 3은 멀쩡하니 걱정할 것 없습니다.
-      - en: After `-f numbers/prod-update-config.yml`, add `-f numbers/prod-rollback-config.yml` and `-f numbers/v3.yml`.
-        ko: "`-f numbers/prod-update-config.yml` 뒤에 `-f numbers/prod-rollback-config.yml`과 `-f numbers/v3.yml`을 쓰세요."
-      - en: Press `:` and the Up key to recall the merge command. Change the last files, then deploy `stack.yml`.
-        ko: "`:`와 위 화살표로 전에 쓴 줄을 불러와 끝부분을 고치고, `stack.yml`을 배포하세요."
+      - en: "Use `:edit stack.yml`, and change two lines."
+        ko: "`:edit stack.yml`로 두 줄을 바꾸세요."
+      - en: "`:cat solutions/2.yml` shows the finished file. Deploy yours with `:docker stack deploy -c stack.yml numbers`."
+        ko: "완성된 파일은 `:cat solutions/2.yml`로 볼 수 있습니다. 배포는 `:docker stack deploy -c stack.yml numbers`입니다."
     solution:
       docker:
-        - docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/prod-update-config.yml -f numbers/prod-rollback-config.yml -f numbers/v3.yml config > stack.yml
+        - cat solutions/2.yml > stack.yml
         - docker stack deploy -c stack.yml numbers
+        - wait 20s
       keys:
-        - ":docker-compose -f numbers/docker-compose.yml -f numbers/prod.yml -f numbers/prod-healthcheck.yml -f numbers/prod-update-config.yml -f numbers/prod-rollback-config.yml -f numbers/v3.yml config > stack.yml<enter>"
+        - ":cat solutions/2.yml > stack.yml<enter>"
         - ":docker stack deploy -c stack.yml numbers<enter>"
         - <enter>
         - <enter>
     explanation:
       en: |
-        Changing only the update and rollback settings does not replace any containers. The rollback settings are now
-        in place before the next release needs them.
+        Version 3 works again. Swarm keeps only one previous spec, so a rollback helps only if the release before the
+        bad one works.
       ko: |
-        업데이트와 롤백 설정만 바꾸면 컨테이너는 교체되지 않습니다. 다음 릴리스에 필요한 롤백 설정이 이제 미리
-        준비되었습니다.
+        버전 3이 다시 동작합니다. 스웜은 이전 정의를 하나만 보관하므로, 고장 난 릴리스 바로 앞의 릴리스가 정상이어야
+        롤백이 도움이 됩니다.
 
   - name: mend
     text:
       en: |
-        The bug has been found. Version 5 works with `Broken=false`, which `numbers/v5.yml` sets. Release that
-        version.
-
-        With six files, it is easy to forget one. `numbers/prod-full.yml` combines all production settings, so you now
-        need only three: `docker-compose.yml`, `prod-full.yml` and `v5.yml`.
+        Release the broken version again. Change only the image tag to `v5`, and deploy once. Press `5`, and watch
+        what Swarm does this time.
       ko: |
-        원인을 찾았습니다. `Broken=false`를 넣으면 버전 5도 잘 돈다고 합니다. `numbers/v5.yml`에 들어 있으니 이걸
-        내보내세요.
-
-        여섯 파일을 합치다 보면 언젠가 하나는 빠뜨립니다. 그래서 운영 설정을 `numbers/prod-full.yml` 하나에
-        모았습니다. 이제 `docker-compose.yml`, `prod-full.yml`, `v5.yml` 셋이면 됩니다.
+        고장 난 버전을 다시 내보내세요. 이미지 태그만 `v5`로 바꾸고 한 번만 배포하세요. `5`를 누르고 이번에는
+        스웜이 어떻게 하는지 지켜보세요.
     goal:
-      - service: numbers_numbers-api
-        env: {Broken: "false"}
-        update-failure-action: rollback
-        rollback-parallelism: 6
-        updated: all
+      - all:
+          - once: [{service: numbers_numbers-api, image: "diamol/numbers-api:v5", update-failure-action: rollback}]
+          - once:
+              - any:
+                  - {tasks: ">= 1", image: "diamol/numbers-api:v5", state: failed, since-begin: new}
+                  - {tasks: ">= 1", image: "diamol/numbers-api:v5", state: complete, since-begin: new}
+          - {service: numbers_numbers-api, update: rollback_completed}
+        say: {en: version 5 fails and Swarm rolls it back, ko: 버전 5가 실패해 스웜이 롤백}
       - tasks: 6
         service: numbers_numbers-api
-        image: diamol/numbers-api:v5
+        image: diamol/numbers-api:v3
         state: running
-        say: {en: six API replicas run version 5, ko: 버전 5로 도는 API 여섯 개}
-      - tasks: 3
-        service: numbers_numbers-web
-        image: diamol/numbers-web:v5
-        state: running
-        say: {en: three web tasks run version 5, ko: 버전 5로 도는 웹 셋}
+        say: {en: six replicas run version 3, ko: 레플리카 여섯 개가 버전 3 실행}
       - not: [{service: numbers_numbers-api, since-begin: new}]
         say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
@@ -290,91 +288,82 @@ steps:
               - {service: numbers_numbers-api, since-begin: new}
         say:
           en: |
-            You removed `numbers_numbers-api`, which causes downtime and deletes its history. Change the running
-            service instead. Restart the step with `F2`, then `a`.
+            You removed the service, which causes downtime. A rolling update changes the running service instead.
+            Restart the step with `F2`, then `a`.
           ko: |
-            `numbers_numbers-api` 서비스를 지웠습니다. 그러면 서비스가 중단되고 이력도 사라집니다. 실행 중인 서비스를
-            변경해야 합니다. `F2`와 `a`를 차례로 눌러 단계를 다시 시작하세요.
+            서비스를 지우면 중단이 생깁니다. 롤링 업데이트는 실행 중인 서비스를 바꿉니다. `F2`와 `a`를 차례로
+            눌러 단계를 다시 시작하세요.
         try:
           - docker stack rm numbers
-          - wait 20s
-          - docker-compose -f numbers/docker-compose.yml -f numbers/prod-full.yml -f numbers/v5.yml config > stack.yml
-          - docker stack deploy -c stack.yml numbers
-          - wait 40s
       - when:
-          - service: numbers_numbers-api
-            image: diamol/numbers-api:v5
-          - not: [{service: numbers_numbers-api, env: {Broken: "false"}}]
+          - {service: numbers_numbers-api, image: "diamol/numbers-api:v5", update-failure-action: pause}
         say:
           en: |
-            You deployed `v5-bad.yml`, which does not have the fix. This time, Swarm rolls back quickly. When version
-            3 is running again, release `v5.yml`.
+            This release has `failure_action: pause`, so it does not roll back. Restart the step with `F2`, then `a`,
+            and deploy with `rollback`.
           ko: |
-            `Broken=false`가 빠진 `v5-bad.yml`을 내보냈습니다. 느긋하게 지켜보세요. 이번엔 낙하산이 있습니다. 버전
-            3으로 돌아오면 `v5.yml`을 내보내세요.
+            이 릴리스는 `failure_action: pause`라서 롤백하지 않습니다. `F2`와 `a`로 단계를
+            다시 시작하고 `rollback`으로 배포하세요.
         try:
-          - docker-compose -f numbers/docker-compose.yml -f numbers/prod-full.yml -f numbers/v5-bad.yml config > stack.yml
-          - docker stack deploy -c stack.yml numbers
+          - docker service update --detach --image diamol/numbers-api:v5 --update-failure-action pause numbers_numbers-api
     hints:
-      - en: The merge command is shorter now. The order is still from general to specific.
-        ko: 합칠 파일이 줄었습니다. 순서는 여전히 공통 내용부터 개별 내용까지입니다.
-      - en: Type `docker-compose` with three `-f` options, then `config > stack.yml`.
-        ko: "`docker-compose`에 `-f`를 세 번 쓰고 `config > stack.yml`로 끝냅니다."
-      - en: "`docker-compose -f numbers/docker-compose.yml -f numbers/prod-full.yml -f numbers/v5.yml config > stack.yml`"
-        ko: "`docker-compose -f numbers/docker-compose.yml -f numbers/prod-full.yml -f numbers/v5.yml config > stack.yml`"
+      - en: "Do not deploy twice. The second deployment would make version 5 the previous spec."
+        ko: "두 번 배포하지 마세요. 두 번째 배포는 버전 5를 이전 정의로 만듭니다."
+      - en: "`:cat solutions/3.yml` shows the finished file. Deploy yours with `:docker stack deploy -c stack.yml numbers`."
+        ko: "완성된 파일은 `:cat solutions/3.yml`로 볼 수 있습니다. 배포는 `:docker stack deploy -c stack.yml numbers`입니다."
     solution:
       docker:
-        - docker-compose -f numbers/docker-compose.yml -f numbers/prod-full.yml -f numbers/v5.yml config > stack.yml
+        - cat solutions/3.yml > stack.yml
         - docker stack deploy -c stack.yml numbers
+        - wait 20s
       keys:
-        - ":docker-compose -f numbers/docker-compose.yml -f numbers/prod-full.yml -f numbers/v5.yml config > stack.yml<enter>"
+        - ":cat solutions/3.yml > stack.yml<enter>"
         - ":docker stack deploy -c stack.yml numbers<enter>"
         - <enter>
         - <enter>
     explanation:
       en: |
-        Version 5 is now running and stays healthy. Tests cannot catch every bug. A health check tests the release in
-        production, and Swarm acts on the result.
+        The first failed task made Swarm restore version 3. `rollback_config` has the same keys as `update_config`,
+        and here replaces all six replicas at once. Swarm uses the `rollback_config` of the spec that it restores, so
+        add it before you need it.
       ko: |
-        드디어 버전 5이고, 이번에는 버팁니다. 릴리스가 괜찮은지는 테스트만으로 알 수 없습니다. 헬스 체크가 진짜
-        현장에서 물어보고, 스웜이 그 답에 따라 움직입니다.
+        태스크 하나가 실패하자 스웜이 버전 3을 복원했습니다. `rollback_config`의 키는
+        `update_config`와 같고, 여기서는 여섯 개를 한꺼번에 교체합니다. 스웜은 복원할 정의의
+        `rollback_config`를 따르므로 미리 넣어 두세요.
 
 question:
   text:
     en: |
-      Late at night, a new colleague deploys with `prod-full.yml` but picks `v5-bad.yml` by mistake, then goes to bed.
-      What is the API running in the morning?
+      `stack.yml` still has the tag `v5`. A colleague changes only `replicas` to `8`, deploys, and goes home. What
+      runs a minute later?
     ko: |
-      늦은 밤, 새로 온 동료가 `prod-full.yml`로 릴리스를 하면서 `v5-bad.yml`을 최신 파일로 착각합니다. 그러고는 자러
-      갔습니다. 아침에 API는 무엇으로 돌고 있을까요?
+      `stack.yml`의 태그는 아직 `v5`입니다. 동료가 `replicas`만 `8`로 바꿔 배포하고 퇴근합니다.
+      1분 뒤에는 무엇이 실행 중일까요?
   answers:
-    - text: {en: "Version 3, the last version without the bug", ko: "결함이 없던 버전 3."}
+    - text: {en: "Eight replicas of version 3", ko: "버전 3 레플리카 여덟 개"}
       reply:
-        en: Swarm does not track which versions worked. It keeps only the previous spec.
-        ko: 스웜은 어느 버전이 좋았는지 모릅니다. 바로 직전 정의 하나만 기억합니다.
-    - text: {en: "Version 5 without the fix, restarting repeatedly", ko: "그 설정이 빠진 버전 5. 죽었다 살았다 합니다."}
+        en: "A rollback restores the whole previous spec, including the number of replicas."
+        ko: "롤백은 레플리카 수를 포함해 이전 정의 전체를 복원합니다."
+    - text: {en: "Eight replicas of version 5, restarting repeatedly", ko: "재시작을 반복하는 버전 5 레플리카 여덟 개"}
       reply:
-        en: That would happen without `failure_action`. But `prod-full.yml` sets it, so Swarm rolls back.
-        ko: "`failure_action`이 없었다면 그랬을 것입니다. `prod-full.yml`에 들어 있으니 릴리스가 취소됩니다."
-    - text: {en: Version 5 with `Broken=false`, ko: "`Broken=false`가 든 버전 5."}
+        en: "The file has `failure_action: rollback`, so Swarm rolls back."
+        ko: "파일에 `failure_action: rollback`이 있으므로 스웜이 롤백합니다."
+    - text: {en: "Six replicas of version 3", ko: "버전 3 레플리카 여섯 개"}
       right: true
       reply:
-        en: Correct. A rollback restores the whole spec, including the variable that fixes the bug.
-        ko: 맞습니다. 이미지만이 아니라 정의 전체가 돌아오니, 잘 돌게 해 주는 설정도 함께 돌아옵니다.
+        en: "Correct. Version 5 fails again, and the rollback undoes the whole deployment."
+        ko: "맞습니다. 버전 5가 다시 실패하고, 롤백이 배포 전체를 취소합니다."
   then:
-    - docker-compose -f numbers/docker-compose.yml -f numbers/prod-full.yml -f numbers/v5-bad.yml config > stack.yml
-    - docker stack deploy -c stack.yml numbers
+    - docker stack deploy -c solutions/question.yml numbers
   outcome:
-    - service: numbers_numbers-api
-      update: rollback_completed
-      env: {Broken: "false"}
-      running: all
+    - all:
+        - once: [{service: numbers_numbers-api, replicas: 8}]
+        - {service: numbers_numbers-api, update: rollback_completed, replicas: 6, running: all}
+      say: {en: Swarm rolls back to six replicas of version 3, ko: 스웜이 버전 3 레플리카 여섯 개로 롤백}
   explanation:
     en: |
-      This rollback takes a few seconds, and the API is never completely down. In the morning, `docker service ls`
-      looks normal, so your colleague may think that the release succeeded. After every release, check the update
-      status with `docker service inspect --pretty`.
+      A rollback changes the swarm, but not your file. `docker service ls` looks normal afterward, so check every
+      release with `docker service inspect --pretty`, and correct the file.
     ko: |
-      이번엔 몇 초면 끝나고, API가 통째로 사라지는 일도 없습니다. 아침에 `docker service ls`를 봐도 아무 일 없던 것
-      같습니다. 바로 그게 함정입니다. 동료는 릴리스가 나간 줄 압니다. 그러니 내보낸 뒤에는
-      `docker service inspect --pretty`로 상태를 확인하세요.
+      롤백은 스웜만 바꾸고 파일은 바꾸지 않습니다. 그 뒤에도 `docker service ls`는 정상으로 보이므로,
+      릴리스마다 `docker service inspect --pretty`로 확인하고 파일을 고치세요.

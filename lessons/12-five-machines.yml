@@ -1,7 +1,7 @@
 # A five-node swarm: node maintenance, leader failure, loss of quorum, and recovery.
 title:
   en: Node maintenance and quorum
-  ko: 다섯 대짜리 스웜
+  ko: 노드 유지보수와 쿼럼
 about:
   en: Drain a node, replace a failed manager, and recover from lost quorum.
   ko: 노드를 비우고, 승격하고, 리더를 잃고, 쿼럼까지 잃었다가 되찾습니다.
@@ -572,6 +572,7 @@ steps:
         running: all
       - nodes: 0
         status: unknown
+        say: {en: the status of every node is known, ko: 모든 노드의 상태가 확인됨}
       - once: [{swarm: true, quorum: true, managers: 1}]
         say: {en: a new cluster was forced, ko: 새 클러스터를 강제로 만듦}
     wrong:
@@ -648,6 +649,7 @@ question:
       service: gallery
       node: node4
       state: running
+      say: {en: all 10 replicas run on node4, ko: 레플리카 10개 모두 node4에서 실행}
   explanation:
     en: |
       When the network is restored, the extra tasks are stopped. Duplicates are harmless for a web page, but dangerous

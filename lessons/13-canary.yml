@@ -148,7 +148,7 @@ question:
     - docker service update --detach --update-delay 720h --image shop/api:1 api
     - wait 10s
     - docker service scale --detach api=6
-  outcome: [{tasks: 4, service: api, image: "shop/api:1", state: running}]
+  outcome: [{tasks: 4, service: api, image: "shop/api:1", state: running, say: {en: four replicas run version 1, ko: 레플리카 네 개가 버전 1 실행}}]
   explanation:
     en: |
       Here, version 1 was the canary. Both added replicas got it, and the scale also restarted the update, which

@@ -1,7 +1,7 @@
 # A start-first update needs room for one extra task, but the limit of one replica per node leaves none.
 title:
   en: The update never finishes
-  ko: 도착하지 않는 새 버전
+  ko: 업데이트가 끝나지 않습니다
 about:
   en: An update started this morning, and its status is still "updating".
   ko: 아침에 시작한 업데이트가 아직도 "updating"입니다.

@@ -1,7 +1,7 @@
 # Other tasks reserved all the memory on the database's only eligible node during its backup.
 title:
   en: The database does not start
-  ko: 돌아오지 않는 데이터베이스
+  ko: 데이터베이스가 시작되지 않습니다
 about:
   en: The database was stopped for a nightly backup and does not start again.
   ko: 밤에 백업하느라 멈췄는데, 아침에 다시 뜨지 않습니다.

@@ -1,7 +1,7 @@
 # The links between the data centers are cut. After they are restored, tasks do not move back automatically.
 title:
   en: Two nodes are down but still running
-  ko: 불은 켜져 있는데 죽었다는 기계
+  ko: 노드 두 개가 다운됐는데 아직 실행 중입니다
 about:
   en: Swarm reports two nodes as down, but both machines look healthy.
   ko: 스웜은 노드 둘이 죽었다는데, 옆에 서 있는 사람은 멀쩡하다고 합니다.

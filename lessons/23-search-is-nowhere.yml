@@ -1,7 +1,7 @@
 # A node label has a typo, so no node satisfies the service's constraint.
 title:
   en: A new service never starts
-  ko: 어디에도 없는 검색
+  ko: 새 서비스가 시작되지 않습니다
 about:
   en: The search service has been at 0/1 for an hour and has no logs.
   ko: 한 시간 전에 배포했는데 0/1이고 로그도 한 줄 없습니다.

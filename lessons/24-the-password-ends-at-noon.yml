@@ -1,7 +1,7 @@
 # Rotate a secret without downtime. By default, updating a single-replica service causes a short outage.
 title:
   en: The password expires at noon
-  ko: 정오에 끝나는 비밀번호
+  ko: 비밀번호가 정오에 만료됩니다
 about:
   en: Switch the shop to a new database password without downtime.
   ko: 정오부터 데이터베이스 비밀번호가 바뀌는데, 아무도 몰라야 합니다.

@@ -1,7 +1,7 @@
 # Two of three managers are down. Tasks keep running, but the swarm accepts no changes.
 title:
   en: The site is up, but commands fail
-  ko: 다 도는데 말을 안 듣는 스웜
+  ko: 사이트는 정상인데 명령이 실패합니다
 about:
   en: The site responds, but every docker command returns an error.
   ko: 페이지는 잘 뜨는데, 도커 명령은 치는 족족 오류입니다.
@@ -41,6 +41,7 @@ steps:
       - service: web
         replicas: 4
         running: all
+        say: {en: web runs 4 replicas, ko: web 레플리카 4개 실행}
     wrong:
       - when:
           - swarm: true

@@ -1,7 +1,7 @@
 # The scheduler drops a pending task of an older spec version after one more failed scheduling attempt.
 title:
   en: The node is back, but the service is not
-  ko: 아직도 기다리는 태스크
+  ko: 노드는 돌아왔는데 서비스는 그대로입니다
 about:
   en: A node is back from maintenance, but its service is still pending.
   ko: 노드는 돌아왔는데, 그 노드를 기다리던 서비스는 계속 기다립니다.

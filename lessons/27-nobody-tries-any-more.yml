@@ -1,7 +1,7 @@
 # The restart limit has been reached. The last task's log shows why the tasks failed.
 title:
   en: A service stays at 0/1
-  ko: 아무도 다시 해 보지 않는 서비스
+  ko: 서비스가 0/1에 머뭅니다
 about:
   en: The import service is at 0/1, and Swarm is not restarting it.
   ko: 주문을 가져오는 작업이 0/1인데, 아무 일도 일어나지 않습니다.

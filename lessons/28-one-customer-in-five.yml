@@ -1,7 +1,7 @@
 # A global service needs host port 80 on every node, but another service uses it on one node.
 title:
   en: Some customers see the wrong page
-  ko: 다섯 명 중 한 명
+  ko: 일부 고객에게 엉뚱한 페이지가 보입니다
 about:
   en: Most customers see the shop, but one in five gets a page of numbers.
   ko: 대부분은 쇼핑몰이 보이는데, 누군가는 숫자만 가득한 페이지를 봅니다.

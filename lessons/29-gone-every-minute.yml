@@ -1,7 +1,7 @@
 # The new version fails a minute after it becomes healthy, long after the update has completed.
 title:
   en: The site keeps going down
-  ko: 완료됐는데 고장
+  ko: 사이트가 자꾸 중단됩니다
 about:
   en: The update completed without errors, but the site is now intermittent.
   ko: 배포는 아무 불평 없이 끝났는데, 그 뒤로 페이지가 떴다 안 떴다 합니다.

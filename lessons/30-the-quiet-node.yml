@@ -1,7 +1,7 @@
 # A node was drained long ago. Global services skip it and still report all their replicas as running.
 title:
   en: Monitoring missed a full disk
-  ko: 불평 한마디 없는 노드
+  ko: 모니터링이 가득 찬 디스크를 놓쳤습니다
 about:
   en: A disk has been full for days, but monitoring raised no alert.
   ko: 디스크가 며칠째 꽉 찼는데, 온통 초록색인 모니터링은 아무 말이 없었습니다.

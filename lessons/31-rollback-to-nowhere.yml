@@ -1,7 +1,7 @@
 # The image tag does not exist, and the previous spec has the same tag.
 title:
   en: The rollback fails too
-  ko: 되돌렸는데 그대로
+  ko: 롤백도 실패합니다
 about:
   en: A release failed, and the rollback failed in the same way.
   ko: 배포가 잘못됐고, 롤백도 똑같이 잘못됐습니다.
@@ -37,6 +37,7 @@ steps:
       - service: timecheck
         replicas: 4
         running: all
+        say: {en: timecheck runs 4 replicas, ko: timecheck 레플리카 4개 실행}
       - all:
           - service: timecheck
             image: diamol/ch12-timecheck:2.0

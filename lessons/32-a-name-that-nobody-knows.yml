@@ -1,7 +1,7 @@
 # Two services that need to communicate are on different overlay networks.
 title:
   en: Unknown host
-  ko: 아무도 모르는 이름
+  ko: 알 수 없는 호스트
 about:
   en: The cart cannot find its database, although the database is healthy.
   ko: 장바구니가 데이터베이스를 못 찾습니다. 바로 옆에서 멀쩡히 돌고 있는데도 그렇습니다.
@@ -36,8 +36,10 @@ steps:
     goal:
       - name: cart-db
         from: cart
+        say: {en: cart can resolve cart-db, ko: cart에서 cart-db 이름이 조회됨}
       - name: cart
         from: shop
+        say: {en: shop can resolve cart, ko: shop에서 cart 이름이 조회됨}
       - all:
           - service: cart-db
             replicas: ">= 1"

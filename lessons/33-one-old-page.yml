@@ -1,7 +1,7 @@
 # A paused node keeps its task, and updates of a global service skip that node.
 title:
   en: Some requests get the old version
-  ko: 새 페이지 사이의 옛 페이지 하나
+  ko: 일부 요청이 이전 버전을 받습니다
 about:
   en: The update completed, but every fifth request gets the old version.
   ko: 업데이트는 끝났는데, 다섯 번에 한 번은 아직도 옛 버전이 나옵니다.

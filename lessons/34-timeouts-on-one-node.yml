@@ -38,6 +38,7 @@ steps:
         say: {en: the affected node is drained, ko: 문제가 있는 노드를 드레인함}
       - nodes: 3
         availability: active
+        say: {en: the other nodes stay active, ko: 다른 노드는 활성 상태 유지}
       - all:
           - {service: web, replicas: 4, running: all}
           - {service: cart, replicas: 4, running: all}

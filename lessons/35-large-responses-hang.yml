@@ -115,7 +115,7 @@ question:
   then:
     - docker network create --driver overlay other-net
   outcome:
-    - {network: other-net, mtu: 1500}
+    - {network: other-net, mtu: 1500, say: {en: other-net has an MTU of 1500, ko: other-net의 MTU는 1500}}
   explanation:
     en: In a stack file, set the option under the network's `driver_opts`.
     ko: 스택 파일에서는 네트워크의 `driver_opts` 아래에 옵션을 지정합니다.

@@ -1,7 +1,7 @@
 # A node's disk is full, so it rejects every new task.
 title:
   en: One node rejects tasks
-  ko: 태스크를 거부하는 노드
+  ko: 노드 하나가 태스크를 거부합니다
 about:
   en: A new global service runs on every node but one, and its logs show no error.
   ko: 새 글로벌 서비스가 한 노드에서만 실행되지 않는데 로그에는 오류가 없습니다.
@@ -35,6 +35,7 @@ steps:
         say: {en: drain the affected node, ko: 문제가 있는 노드 드레인하기}
       - nodes: 3
         availability: active
+        say: {en: the other nodes stay active, ko: 다른 노드는 활성 상태 유지}
       - all:
           - {service: web, replicas: 4, running: all}
           - {service: edge, running: 3}

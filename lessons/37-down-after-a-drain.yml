@@ -1,7 +1,7 @@
 # A bind mount's source exists on only one node, which was drained.
 title:
   en: Down after a drain
-  ko: 드레인 뒤에 멈춘 서비스
+  ko: 드레인 뒤의 서비스 중단
 about:
   en: A service has been down since a maintenance, although other nodes have room for it.
   ko: 다른 노드에 여유가 있는데도 유지 보수 뒤로 서비스가 멈춰 있습니다.
@@ -92,7 +92,7 @@ question:
   then:
     - docker node update --availability drain node3
   outcome:
-    - {tasks: 1, service: files, state: pending}
+    - {tasks: 1, service: files, state: pending, say: {en: the task of files is pending, ko: files의 태스크가 대기 중}}
   explanation:
     en: To stay up during a drain, the service needs storage that several nodes share.
     ko: 드레인 중에도 서비스를 유지하려면 여러 노드가 공유하는 스토리지가 필요합니다.

@@ -1,7 +1,7 @@
 # A bad variable stops the database, and every service that needs it crashes.
 title:
   en: Everything is red
-  ko: 전부 빨간색
+  ko: 전부 빨간색입니다
 about:
   en: Four services crash at once, but only one of them is broken.
   ko: 서비스 네 개가 한꺼번에 죽지만, 고장 난 것은 하나뿐입니다.
@@ -42,7 +42,9 @@ steps:
 
         목표: 네 서비스가 모두 다시 실행되어야 합니다. 고장 난 서비스만 바꾸세요.
     goal:
-      - {service: postgres, since-begin: changed}
+      - service: postgres
+        since-begin: changed
+        say: {en: the broken service is changed, ko: 고장 난 서비스를 변경}
       - all:
           - {service: postgres, replicas: 1, running: all}
           - {service: postgres, env: {BUFFERS: "*MB"}}

@@ -161,11 +161,11 @@ struct ConsoleRun {
     }
 
     /// Builds the console settings from the configuration and the options.
-    private func settings(_ user: UserConfig, context: String) -> ConsoleSettings {
+    private func settings(_ user: UserConfig, context: String, isCopy: Bool) -> ConsoleSettings {
         let own = user.configuration
         let here = own.settings(for: context)
         var settings = ConsoleSettings(
-            readOnly: options.view.readOnly.isSet || here.isReadOnly == true,
+            readOnly: !isCopy && (options.view.readOnly.isSet || here.isReadOnly == true),
             themeNames: ThemeLibrary.ofThisProgram.names,
             themeName: options.view.theme ?? here.theme ?? "dark",
             startScreen: options.view.address.map { "at \($0)" } ?? own.start ?? "deck",
@@ -306,13 +306,15 @@ struct ConsoleRun {
         stage: LessonStage? = nil,
         end: @escaping @Sendable () async -> Void = {}
     ) async -> ConsoleStart {
-        let session = await options.view.readOnly.restrict(session)
+        // Read-only mode protects the original, which a copy cannot reach.
+        let isCopy = await session.snapshot().origin != nil
+        let session = isCopy ? session : await options.view.readOnly.restrict(session)
         let context = (await session.snapshot()).source.name
         // Reload the configuration, so that a new tab picks up changes made since startup.
         let newest = UserConfig.load()
         let user = newest.summary == nil ? newest : self.user
         let (memory, note) = ViewFile.read()
-        var first = settings(user, context: context)
+        var first = settings(user, context: context, isCopy: isCopy)
         first.memory = memory
         first.isForgotten = isForgotten
         var notes = notes + (note.map { [$0] } ?? [])
@@ -330,7 +332,7 @@ struct ConsoleRun {
             library: otherLibrary
         )
         let watch = ConfigWatch(environment: environment) {
-            settings($0, context: context)
+            settings($0, context: context, isCopy: isCopy)
         } apply: {
             screen.use(mouse: !options.view.leavesMouse && $0.configuration.usesMouse ?? true)
             screen.use($0.configuration.signals)
@@ -346,8 +348,9 @@ struct ConsoleRun {
             await environment.engines.close()
             await session.close()
         }
+        start.copy = { await self.startCopy(of: environment, on: screen) }
         let source = await session.snapshot().source
-        let isPublishing = options.serving.isPublishing && source.isEmbedded
+        let isPublishing = options.serving.isPublishing && source.isEmbedded && !isCopy
         start.watch = { post in
             await withDiscardingTaskGroup { group in
                 if isPublishing {

@@ -23,6 +23,9 @@ struct GateRunner {
     /// Returns why a gate has failed, or `nil` if all have passed.
     func failure(of gates: [String]) async -> String? {
         guard !gates.isEmpty else { return nil }
+        guard await session.snapshot().origin == nil else {
+            return "gates do not run in a copy, because they could reach the real swarm"
+        }
         return await NodeEngines.using(session) { engines in
             for gate in gates {
                 let endpoint = Self.isURL(gate) ? try? HTTPEndpoint(gate, for: "gate") : nil

@@ -56,6 +56,9 @@ struct ProbeOptions: ParsableArguments {
         _ work: (ProbeRun?) async throws -> SkepExitCode
     ) async throws -> SkepExitCode {
         guard let url else { return try await work(nil) }
+        guard await session.snapshot().origin == nil else {
+            throw CLIError("--probe could reach the real swarm from a copy. Use :probe PORT.")
+        }
         let run = ProbeRun(
             try Prober(ProbeCall(.url(url), rate: probeRate), in: session),
             maxErrors: maxErrors

@@ -101,6 +101,7 @@ struct RolloutWait: Sendable {
         var details: [ServiceID: [FailureDetails]]?
         var restored: [ServiceID: ServiceSpec] = [:]
         var explained: Set<ServiceID> = []
+        var endless: Set<ServiceID> = []
         var loop = loop
         let sampler = ErrorSampler(session)
         let sampling = Task { [progress] in await sampler.run(warningTo: progress) }
@@ -132,6 +133,14 @@ struct RolloutWait: Sendable {
                 .map(\.id)
             if runner.failure == nil, !explained.isSuperset(of: repeating) {
                 await explain(repeating.filter { explained.insert($0).inserted }, in: snapshot)
+            }
+            for id in runner.services.filter({ !$0.state.isOver }).map(\.id)
+            where !endless.contains(id) {
+                guard let warning = await session.endlessRunWarning(for: id, in: snapshot) else {
+                    continue
+                }
+                endless.insert(id)
+                progress.warn(warning)
             }
             if details == nil, runner.failure != nil, !Task.isCancelled {
                 details = await self.details(of: runner.services)

@@ -1,3 +1,5 @@
+import Cells
+import Reports
 import Basics
 import Classroom
 import Console
@@ -61,8 +63,13 @@ struct ClassSeat: Sendable {
     /// Polls for the trainer's requests to send all learners to a step.
     func follow(_ post: @escaping ConsoleLoop.Post) async {
         var last = directory.stepChange()?.call
+        var shown: ClassLink.State?
         while (try? await Task.sleep(for: .seconds(1))) != nil {
-            if isLast, let event = link?.event() { post(notice(of: event)) }
+            if let state = link?.current, state != shown {
+                shown = state
+                post(.lesson(.notJoined(state == .joined ? nil : text(of: state))))
+            }
+            if isLast, link?.event() == .joined { post(.notice(text(of: .joined).safe, .success)) }
             guard let next = directory.stepChange(), next.call != last else { continue }
             last = next.call
             // Every open lesson polls, but only one of them should open a tab.
@@ -71,24 +78,16 @@ struct ClassSeat: Sendable {
         }
     }
 
-    private func notice(of state: ClassLink.State) -> ConsoleMessage {
-        let (message, severity): (LocalizedText, Severity) =
-            switch state {
-            case .joined: ("your trainer can see your progress", .success)
-            case .unreachable:
-                ("your trainer is unreachable: you can continue while skep retries", .warning)
-            case .stranger:
-                ("this trainer does not match your code: ask for the join command again", .failure)
-            case .refused(.nameTaken):
-                (
-                    "the name \(name) is already used in this class: choose another with --as",
-                    .failure
-                )
-            case .refused(.uninvited):
-                ("the class rejected your code: ask for the join command again", .failure)
-            case .refused(.otherVersion):
-                ("your trainer uses another version of skep and cannot see your progress", .failure)
-            }
-        return .notice(message.safe, severity)
+    private func text(of state: ClassLink.State) -> LocalizedText {
+        switch state {
+        case .joined: "your trainer can see your progress"
+        case .unreachable: "your trainer is unreachable: you can continue while skep retries"
+        case .stranger: "this trainer does not match your code: ask for the join command again"
+        case .refused(.nameTaken):
+            "the name \(name) is already used in this class: choose another with --as"
+        case .refused(.uninvited): "the class rejected your code: ask for the join command again"
+        case .refused(.otherVersion):
+            "your trainer uses another version of skep and cannot see your progress"
+        }
     }
 }

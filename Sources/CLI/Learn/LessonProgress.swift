@@ -18,7 +18,7 @@ enum LessonProgress {
     /// when a directory is moved.
     private static func key(of lesson: Lesson) -> String {
         let isOwn = LessonLibrary.own.lessons.contains {
-            $0.name == lesson.name && $0.title == lesson.title
+            $0.name == lesson.name && $0.title.texts["en"] == lesson.title.texts["en"]
         }
         if isOwn { return lesson.name }
         let title = lesson.title.texts["en"] ?? lesson.title.texts.values.min() ?? ""

@@ -94,7 +94,7 @@ struct LessonWriter {
         return snapshot.store.configs.filter { !$0.isInternal }.map { config in
             let contents = String(decoding: config.spec.data, as: UTF8.self)
             let text = ShellQuoting.quoted(
-                snapshot.source.isSimulated ? mask.text(contents) : "changed"
+                snapshot.describesRealData ? "changed" : mask.text(contents)
             )
             let driver = config.spec.templating.map {
                 " --template-driver " + ShellQuoting.quoted($0.name)

@@ -20,7 +20,7 @@ struct ServiceLine {
         for variable in container.environment {
             // Redact values from a real swarm, because they can contain passwords and lessons are
             // shared.
-            let separator = snapshot.source.isSimulated ? nil : variable.firstIndex(of: "=")
+            let separator = snapshot.describesRealData ? variable.firstIndex(of: "=") : nil
             add("env", separator.map { variable[...$0] + "changed" } ?? variable)
         }
         addNetworks(of: spec, snapshot.store)

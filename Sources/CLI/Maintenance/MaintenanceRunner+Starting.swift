@@ -10,7 +10,7 @@ extension MaintenanceRunner {
     init(locking nodes: NodeRunner, isDryRun: Bool = false) async throws {
         if !isDryRun { try await nodes.session.writeGate.check() }
         let snapshot = await nodes.session.snapshot()
-        let file = try Self.file(of: snapshot.store)
+        let file = try Self.file(of: snapshot)
         let local = try file.read(version: MaintenancePlan.currentVersion)
         let record = MaintenanceRecord(in: snapshot.store)
         // This process holds the lock on the local plan file, so a run that began on this

@@ -18,10 +18,12 @@ struct MaintenanceRunner: Sendable {
     var progress: ProgressLine { nodes.progress }
 
     /// Locks this machine's copy of the plan.
-    static func file(of store: Store) throws -> StateRecord<MaintenancePlan> {
-        try StateRecord(
+    static func file(of snapshot: ClusterSnapshot) throws -> StateRecord<MaintenancePlan> {
+        let name = snapshot.store.cluster.id.description
+        if snapshot.origin != nil { return StateRecord(inMemory: name) }
+        return try StateRecord(
             directory: "maintenance",
-            name: store.cluster.id.description,
+            name: name,
             for: "a maintenance of this cluster"
         )
     }
@@ -127,9 +129,11 @@ struct MaintenanceRunner: Sendable {
     }
 
     private func runCommand(of plan: MaintenancePlan, on id: NodeID) async throws -> Int32 {
-        let store = await nodes.session.snapshot().store
+        let snapshot = await nodes.session.snapshot()
+        let store = snapshot.store
         guard let node = store.node(id) else { throw CLIError("the node no longer exists") }
-        if let console = progress.console, plan.command.isEmpty {
+        // A copy has the names and addresses of real machines, so its command must not run.
+        if let console = progress.console, plan.command.isEmpty || snapshot.origin != nil {
             try await NodeWorkWithoutCommand(node: node, nodes: nodes, channel: console.channel)
                 .run()
             return 0

@@ -203,7 +203,7 @@ struct ClaimRunner: Sendable {
         guard let record = MaintenanceRecord(in: store) else { return .done }
         try await runner.session.discardMaintenance()
         // The lock is held if the maintenance is running on this machine, and that skep now stops.
-        try? MaintenanceRunner.file(of: store).remove()
+        try? MaintenanceRunner.file(of: await runner.session.snapshot()).remove()
         progress.note("canceled the maintenance: \(record.plan.remainder)")
         try await nodes.wait { MaintenanceRecord(in: $0.store) == nil }
         guard let stop = record.plan.current, stop.step != .waiting, let node else { return .done }

@@ -15,7 +15,7 @@ extension NodeEngines {
             return await using(session) { await $0.inventories() }
         }
         let hosts = locations.flatMap(\.nodesToInspect).uniqued()
-        if hosts.isEmpty || snapshot.source.isSimulated { return [:] }
+        if hosts.isEmpty || !snapshot.describesRealData { return [:] }
         // This wait delays an update, which may be urgent.
         return await using(session) { await $0.inventories(of: hosts, timeout: .seconds(2)) }
     }

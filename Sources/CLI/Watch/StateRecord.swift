@@ -1,3 +1,4 @@
+import Synchronization
 import Basics
 import FoundationEssentials
 import Glibc
@@ -5,12 +6,19 @@ import Hosting
 import POSIX
 import SwarmModel
 
+/// The records that must not reach the disk, by name.
+private let unsaved = Mutex<[String: any Sendable]>([:])
+
 /// A small file in the user's state directory that only one process can write at a time.
 ///
 /// Writes are atomic, so the last saved state survives a crash.
 final class StateRecord<Value: Codable & Sendable>: Sendable {
     let path: String
-    private let lock: Int32
+    /// The descriptor of the lock file, or `nil` for a record in memory.
+    private let lock: Int32?
+
+    /// Opens a record that lasts only as long as this process.
+    init(inMemory name: String) { (path, lock) = (name, nil) }
 
     /// Locks the file for this process.
     ///
@@ -31,7 +39,7 @@ final class StateRecord<Value: Codable & Sendable>: Sendable {
         } catch {
             throw CLIError("cannot store state: \(errorText(error))")
         }
-        lock = open("\(parent)/\(name).lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
+        let lock = open("\(parent)/\(name).lock", O_RDWR | O_CREAT | O_CLOEXEC, 0o600)
         guard lock >= 0 else {
             throw CLIError("cannot store state in \(parent): \(String(cString: strerror(errno)))")
         }
@@ -39,9 +47,10 @@ final class StateRecord<Value: Codable & Sendable>: Sendable {
             close(lock)
             throw CLIError("another skep process is already running \(task)")
         }
+        self.lock = lock
     }
 
-    deinit { close(lock) }
+    deinit { if let lock { close(lock) } }
 
     /// Reads the file, or returns `nil` if it does not exist.
     ///
@@ -49,6 +58,7 @@ final class StateRecord<Value: Codable & Sendable>: Sendable {
     /// - Returns: the stored value.
     /// - Throws: an error if the file is corrupt or has a newer format.
     func read(version: Int) throws -> Value? {
+        guard lock != nil else { return unsaved.withLock { $0[path] as? Value } }
         guard FileManager.default.fileExists(atPath: path) else { return nil }
         let bytes = try InputFile.read(path)
         guard let tree = try? JSONValue(bytes: bytes) else {
@@ -70,8 +80,11 @@ final class StateRecord<Value: Codable & Sendable>: Sendable {
 
     /// - Throws: a write error, such as a full disk.
     func write(_ value: Value) throws {
+        guard lock != nil else { return unsaved.withLock { $0[path] = value } }
         try PrivateFile.write(Array((try OrderedJSON.indented(value) + "\n").utf8), to: path)
     }
 
-    func remove() { _ = unlink(path) }
+    func remove() {
+        if lock == nil { unsaved.withLock { $0[path] = nil } } else { _ = unlink(path) }
+    }
 }

@@ -100,8 +100,10 @@ package struct ClassBoard: Sendable {
             grid.write(names[row], row: line, column: 1, role: role)
             let end = grid.write(Self.bar(of: learner), row: line, column: width + 3, role: role)
             let minutes = max(0, time.components.seconds / 60)
-            let message: LocalizedText =
-                "\(learner.lesson) \(learner.step)/\(learner.steps), for \(minutes) min"
+            let step: LocalizedText =
+                learner.step < learner.steps
+                ? "step \(learner.step + 1) of \(learner.steps)" : "done"
+            let message: LocalizedText = "\(learner.lesson), \(step), for \(minutes) min"
             grid.write(message.safe, row: line, column: end + 2, role: role)
         }
         grid.write(SafeText(sanitizing: notice), row: size.rows - 2, column: 1, role: .accent)

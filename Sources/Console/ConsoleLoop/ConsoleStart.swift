@@ -14,6 +14,10 @@ package struct ConsoleStart: Sendable {
     package var watcher: (any ConsoleWatcher)?
     /// Runs concurrently with the tab and posts messages until it is canceled.
     package var watch: @Sendable (@escaping ConsoleLoop.Post) async -> Void = { _ in }
+    /// Prepares a tab with a simulated copy of this cluster.
+    package var copy: @Sendable () async -> Result<ConsoleStart, EngineError> = {
+        await SingleClusterOpener().open("")
+    }
     /// Closes the session.
     ///
     /// Called once, after the tab is closed.

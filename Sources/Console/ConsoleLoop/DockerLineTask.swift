@@ -84,6 +84,8 @@ private struct ConsoleCaller: DockerCaller {
         }
     }
 
+    func paths(startingWith prefix: String) -> [String] { environment.paths(startingWith: prefix) }
+
     func variable(_ name: String) -> String? { environment.variable(name) }
 
     func contents(of path: String) throws(DockerCommandError) -> [UInt8] {

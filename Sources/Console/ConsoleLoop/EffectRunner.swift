@@ -213,6 +213,7 @@ struct EffectRunner {
             }
         case .editSpec(let reference):
             beside(&group) { $0.inbox.post(.editedSpec(reference, await $0.edit(reference))) }
+        case .editFile(let path): beside(&group) { await $0.edit(file: path) }
         case .openTerminal(let task, let command, let end):
             beside(&group) {
                 let error = await $0.environment.openTerminal(in: task, command: command, end: end)
@@ -343,6 +344,23 @@ struct EffectRunner {
             return .success(try await body())
         } catch {
             return .failure(error)
+        }
+    }
+
+    private func edit(file path: String) async {
+        do throws(EngineError) {
+            guard let before = String(validating: try environment.read(path).get(), as: UTF8.self)
+            else {
+                throw EngineError(status: 400, message: "\(path) is not a text file")
+            }
+            let name = String(path.split(separator: "/").last ?? "file")
+            let after = try await environment.edit(before, named: name).get()
+            if after != before, let error = environment.write(after, to: path, isAppended: false) {
+                throw error
+            }
+            inbox.post(.editedFile(path, isChanged: after != before))
+        } catch {
+            warn(of: error, .failure)
         }
     }
 

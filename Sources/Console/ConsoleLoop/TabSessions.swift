@@ -108,6 +108,9 @@ struct TabSessions {
             group.addTask { [finder, inbox] in
                 inbox.post(await finder.open(message), client: client)
             }
+        case .copy(let client):
+            guard let copy = locations[client]?.start.copy else { break }
+            group.addTask { [inbox] in inbox.post(await copy(), client: client) }
         case .end(let id): end(id)
         case .wear(let theme):
             guard let id = tabs.focusedID, let environment = locations[id]?.start.environment else {

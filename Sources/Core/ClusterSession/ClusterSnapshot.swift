@@ -55,6 +55,8 @@ package struct ClusterSnapshot: Sendable {
     package var storageFailure: String?
     /// Whether the nodes are simulated but their replicas really run, as with `skep local`.
     package var hasRealReplicas = false
+    /// The cluster of which this is a simulated copy, or `nil` if it is not a copy.
+    package var origin: CopyOrigin?
 
     package init(
         store: Store,

@@ -2,7 +2,7 @@ import Basics
 package import ClusterSession
 package import SwarmModel
 import SwarmStore
-import SwarmWorld
+package import SwarmWorld
 
 /// Builds a simulated cluster (`World`) from the known state of an external cluster, in order to
 /// forecast it.
@@ -67,6 +67,28 @@ package enum MirroredWorld {
         mustStop: () -> Bool
     ) -> Forecast {
         estimate(script, of: snapshot, but: [], horizon: ForecastRequest.usualHorizon, mustStop)
+    }
+
+    /// Builds a simulated cluster that outlasts a forecast, and has none of the original's secrets.
+    ///
+    /// - Parameters:
+    ///   - snapshot: the last known state of the cluster.
+    ///   - volumes: the volumes that the nodes have listed.
+    ///   - zones: the zone of each node that has one.
+    /// - Returns: the copy, in which updates in progress continue.
+    package static func copy(
+        of snapshot: ClusterSnapshot,
+        volumes: [Volume],
+        zones: [NodeID: String]
+    ) -> World {
+        var store = holdingUpdates(in: snapshot.store)
+        store.mirror(secrets: store.secrets.map(\.redacted))
+        for volume in volumes { store.create(volume) }
+        let seed = seed ^ UInt64(bitPattern: snapshot.now.nanoseconds)
+        var world = World(mirroring: store, at: snapshot.now, seed: seed, epoch: snapshot.epoch)
+        world.detachFromOriginal(zones: zones)
+        _ = resumeUpdates(of: snapshot.store, but: [], in: &world)
+        return world
     }
 
     /// Builds a simulated cluster from the snapshot and runs the script on it.

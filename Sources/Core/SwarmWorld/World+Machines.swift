@@ -10,13 +10,17 @@ extension World {
         switch fault {
         case .powerOff(let id):
             _ = try existing(id)
+            keepRoutes(losing: id)
             powerOff(id)
         case .powerOn(let id):
             _ = try existing(id)
             managers.start(id, now: now)
             // An engine does not start while its manager is locked (LCK-3).
             if !managers.isLocked(id) { agents.powerOn(id, now: now) }
-        case .cut, .link, .overlay, .isolate, .mend, .heal: try alterLinks(by: fault)
+        case .cut, .link, .isolate:
+            keepRoutes()
+            try alterLinks(by: fault)
+        case .overlay, .mend, .heal: try alterLinks(by: fault)
         case .rejectTasks(let fault):
             _ = try existing(fault.node)
             agents.taskFaults.removeAll { $0.node == fault.node && $0.service == fault.service }

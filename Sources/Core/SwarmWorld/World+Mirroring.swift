@@ -15,8 +15,14 @@ extension World {
     ///   - mirror: The cluster's objects.
     ///   - now: The time at which the objects were read.
     ///   - seed: The random seed for the simulation.
-    package init(mirroring mirror: Store, at now: Moment, seed: UInt64) {
-        self.init(seed: seed, catalog: ImageCatalog(), name: "", preloadsImages: true)
+    ///   - epoch: The wall-clock time of ``Moment/zero``.
+    package init(
+        mirroring mirror: Store,
+        at now: Moment,
+        seed: UInt64,
+        epoch: WallTime = WallTime(nanoseconds: 0)
+    ) {
+        self.init(seed: seed, catalog: ImageCatalog(), name: "", epoch: epoch, preloadsImages: true)
         self.now = now
         store = mirror
         store.now = now
@@ -48,6 +54,22 @@ extension World {
         settle()
         _ = apply(.timePassed, at: now + Self.settlingTime)
         addAbsentManagers(among: nodes.filter { $0.id != first.id })
+    }
+
+    /// Replaces the original's ID, join tokens and unlock key, and moves the machines to their zones.
+    ///
+    /// skep keeps local files under a cluster's ID, which a copy must not share.
+    package mutating func detachFromOriginal(zones: [NodeID: String]) {
+        var cluster = Cluster(
+            id: ClusterID(using: &random),
+            spec: store.cluster.spec,
+            joinTokens: credentials.joinTokens()
+        )
+        cluster.meta = store.cluster.meta
+        fitUnlockKey(to: &cluster)
+        changeStores { $0.mirror(cluster: cluster) }
+        for node in zones.keys.sorted() { topology.place(node, in: zones[node] ?? "") }
+        topologyEdition += 1
     }
 
     /// Makes unreachable managers stopped members of the Raft group, because they count toward the

@@ -13,11 +13,16 @@ private struct Environment: OverlayState {
     func isUp(_ node: NodeID) -> Bool { world.agents.isPoweredOn(node) }
 
     func reaches(_ node: NodeID, from other: NodeID) -> Bool {
-        isUp(node) && !world.topology.quality(between: node, and: other).isCut
-            && !world.topology.overlayFaults.blockGossip(between: node, and: other)
+        if world.topology.overlayFaults.blockGossip(between: node, and: other) { return false }
+        if world.carries(from: other, to: node) { return true }
+        guard let stale = world.currentStaleRoutes else { return false }
+        return (isUp(node) || stale.nodes.contains(node))
+            && !stale.topology.quality(between: node, and: other).isCut
     }
 
-    func serves(_ task: TaskID) -> Bool { world.agents.serves(task, now: world.now) }
+    func serves(_ task: TaskID) -> Bool {
+        world.agents.serves(task, now: world.now) || world.isStale(task)
+    }
 
     /// Before ``RuleVersion/third``, only a container that accepts requests can send them.
     func hasProcess(_ task: TaskID) -> Bool {
@@ -35,6 +40,28 @@ extension World {
 
     /// The addresses of the nodes' load balancers (ALC-24).
     package var loadBalancers: LoadBalancers { allocator.loadBalancers }
+
+    var currentStaleRoutes: StaleRoutes? { staleRoutes.flatMap { now < $0.until ? $0 : nil } }
+
+    /// Lets the load balancers keep their routes for a moment. Call it before a fault takes effect.
+    mutating func keepRoutes(losing node: NodeID? = nil) {
+        guard rules >= .seventh else { return }
+        var routes = currentStaleRoutes ?? StaleRoutes(topology: topology, until: now)
+        routes.until = now + StaleRoutes.lifetime
+        if let node {
+            routes.nodes.append(node)
+            routes.tasks += store.tasks(on: node).map(\.id).filter { agents.serves($0, now: now) }
+        }
+        staleRoutes = routes
+    }
+
+    fileprivate func isStale(_ task: TaskID) -> Bool {
+        currentStaleRoutes?.tasks.contains(task) == true
+    }
+
+    fileprivate func carries(from one: NodeID, to other: NodeID) -> Bool {
+        agents.isPoweredOn(other) && !topology.quality(between: other, and: one).isCut
+    }
 
     /// Resolves a name for a task's container with the embedded DNS server, without side effects.
     ///
@@ -103,6 +130,14 @@ extension World {
         for _ in 0..<count {
             guard let backend = route.next(&turns) else { break }
             let id = backend.task.id
+            if currentStaleRoutes != nil,
+                isStale(id) || !carries(from: report.entry, to: backend.node)
+            {
+                report.failure = .timedOut(
+                    "\(backend.task.rowName) is unreachable, but still in the load balancer"
+                )
+                break
+            }
             if locations[id] == nil {
                 if let rejection = open(backend.task, port: route.port, &report) {
                     report.failure = rejection

@@ -27,7 +27,7 @@ extension World {
 
     /// Applies a change to the current store and to every past or proposed state that a manager
     /// still needs.
-    private mutating func changeStores(_ change: (inout Store) -> Void) {
+    mutating func changeStores(_ change: (inout Store) -> Void) {
         change(&store)
         if var other = draft {
             change(&other.store)

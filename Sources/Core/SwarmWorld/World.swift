@@ -52,6 +52,7 @@ package struct World: Codable, Sendable {
     package internal(set) var agents: Agents
     /// The round-robin position of each load balancer on the overlay networks.
     var turns = RoundRobinState()
+    var staleRoutes: StaleRoutes?
     var waiting: [WaitingRequest] = []
     var roleChanges = DeadlineQueue<NodeID>()
     /// The machines' zones and links.
@@ -254,7 +255,7 @@ extension World {
         case name, now, store, managers, random, allocator, orchestrator, scheduler, agents
         case waiting, roleChanges, joinedCount, topology, credentials, turns
         case draft, shownTicket, stores, mustTakeOver, wasLed, shownManagers, outcasts
-        case rules
+        case rules, staleRoutes
     }
 
     package init(from decoder: any Decoder) throws {
@@ -287,6 +288,7 @@ extension World {
         shownManagers = try fields.decode([NodeID].self, forKey: .shownManagers)
         outcasts = try fields.decode(Set<NodeID>.self, forKey: .outcasts)
         rules = try fields.decodeIfPresent(RuleVersion.self, forKey: .rules) ?? .first
+        staleRoutes = try fields.decodeIfPresent(StaleRoutes.self, forKey: .staleRoutes)
         scheduler.restore(from: store)
         allocator.restore(from: store, ahead: draft?.store)
     }
@@ -316,6 +318,7 @@ extension World {
         try fields.encode(shownManagers, forKey: .shownManagers)
         try fields.encode(outcasts, forKey: .outcasts)
         try fields.encode(rules, forKey: .rules)
+        try fields.encodeIfPresent(currentStaleRoutes, forKey: .staleRoutes)
     }
 }
 

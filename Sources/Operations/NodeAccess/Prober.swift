@@ -96,7 +96,11 @@ package final class Prober: Sendable {
         case .simulated(let pages, let port):
             guard await !session.snapshot().clock.isPaused else { return }
             let (page, problem) = await pages.response("/", at: port)
-            failure = problem.isEmpty ? (page.status < 500 ? nil : .status(page.status)) : .refused
+            if !problem.isEmpty {
+                failure = page.status == 504 ? .timeout : .refused
+            } else if page.status >= 500 {
+                failure = .status(page.status)
+            }
         }
         // A request that the end of the probe interrupts was not lost.
         guard !Task.isCancelled else { return }

@@ -25,6 +25,7 @@ final class PublishedPages: Sendable {
         if path == "/favicon.ico" { return (SimulatedPage(status: 404, body: "", by: nil), "") }
         let store = await session.snapshot().store
         var problem = "no node is running"
+        var status = 502
         for node in nodes(publishing: port, in: store) {
             let target = RequestTarget.published(node: node, port: port)
             do throws(EngineError) {
@@ -34,13 +35,14 @@ final class PublishedPages: Sendable {
                     return (await page(of: report, path, store), "")
                 }
                 problem = failure.reason
+                if case .timedOut = failure { status = 504 }
                 guard case .noRoute = failure else { break }
             } catch {
                 problem = error.message
                 break
             }
         }
-        return (SimulatedPage(status: 502, body: "(simulated) \(problem)\n", by: nil), problem)
+        return (SimulatedPage(status: status, body: "(simulated) \(problem)\n", by: nil), problem)
     }
 
     private func page(of report: RequestReport, _ path: String, _ store: Store) async
@@ -59,10 +61,12 @@ final class PublishedPages: Sendable {
         )
     }
 
-    /// Returns the nodes to try in order: the host-mode tasks' nodes in rotation, or else all ready
+    /// Returns the nodes to try in order: the next node with a host-mode task, or else all ready
     /// nodes.
     private func nodes(publishing port: UInt32, in store: Store) -> [NodeID] {
-        let own = store.hostPortTasks(port).compactMap(\.nodeID)
+        let own = store.hostPortTasks(port).compactMap(\.nodeID).filter {
+            store.node($0)?.status.state != .down
+        }
         guard !own.isEmpty else {
             return store.nodes.filter { $0.status.state == .ready }.map(\.id)
         }
@@ -70,7 +74,7 @@ final class PublishedPages: Sendable {
             turn += 1
             return (turn - 1) % own.count
         }
-        return Array(own[first...] + own[..<first])
+        return [own[first]]
     }
 }
 

@@ -38,7 +38,7 @@ package struct StackRequest: Hashable, Sendable {
         let snapshot = await session.snapshot()
         let store = snapshot.store
         request.facts.now = snapshot.now
-        request.facts.hasRealVolumes = !snapshot.source.isSimulated
+        request.facts.hasRealVolumes = snapshot.describesRealData
         let objects = stack.objects(of: name)
         let needed = [
             "network", objects.secrets.isEmpty ? nil : "secret",

@@ -26,6 +26,7 @@ extension ClusterHost {
         snapshot.forecasts = hasRealReplicas ? .estimate : .exact
         snapshot.hasRealReplicas = hasRealReplicas
         snapshot.storageFailure = keeper.failure?.storageAdvice
+        snapshot.origin = origin
         snapshot.era = era
         snapshot.earliest = hasRealReplicas ? nil : earliestMoment
         snapshot.singleContainers = singleContainers

@@ -28,6 +28,8 @@ package actor ClusterHost {
     /// Whether the replicas are real processes or containers instead of being simulated.
     package nonisolated let hasRealReplicas: Bool
 
+    nonisolated let origin: CopyOrigin?
+
     let clock: any HostClock
     var keeper: JournalCheckpointer
     private(set) var world: World
@@ -92,6 +94,7 @@ package actor ClusterHost {
         isNew = recovery.isNew
         notes = recovery.notes
         hasRealReplicas = recovery.world.agents.replicas == .runtime
+        origin = configuration.copy?.origin
         self.clock = clock
         world = recovery.world
         sequence = recovery.sequence

@@ -1,3 +1,5 @@
+import SwarmWorld
+import Basics
 package import Agents
 package import ClusterSession
 package import SwarmModel
@@ -25,6 +27,9 @@ package struct HostConfiguration: Sendable {
     ///
     /// A directory that holds a cluster of the other kind is rejected.
     package var replicas = ReplicaSource.simulation
+
+    /// The first state of a cluster that is a copy of another.
+    var copy: (world: World, origin: CopyOrigin, epoch: WallTime)?
 
     package init(storage: Storage, name: String, seed: UInt64, catalog: ImageCatalog) {
         self.storage = storage

@@ -228,7 +228,11 @@ struct Opened {
                 throw HostingError.otherReplicas(path: journal.path, isReal: isReal)
             }
         } else {
-            recovery = try Recovery(beginning: journal, configuration, epoch: epoch)
+            recovery = try Recovery(
+                beginning: journal,
+                configuration,
+                epoch: configuration.copy?.epoch ?? epoch
+            )
         }
     }
 }

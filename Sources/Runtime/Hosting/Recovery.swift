@@ -23,7 +23,7 @@ struct Recovery: Sendable {
             seed: configuration.seed,
             epoch: epoch
         )
-        world = World(
+        let empty = World(
             seed: identity.seed,
             catalog: configuration.catalog,
             name: identity.name,
@@ -33,7 +33,9 @@ struct Recovery: Sendable {
             replicas: configuration.replicas
         )
         (sequence, snapshotSequence, notes, isNew) = (0, 0, [], true)
-        try journal.begin(identity, first: try world.packed(after: 0, path: journal.path))
+        world = configuration.copy?.world ?? empty
+        // The journal of a copy is never read, so its first state need not be encoded.
+        try journal.begin(identity, first: try empty.packed(after: 0, path: journal.path))
     }
 
     /// Loads the newest readable snapshot and replays the later commands, up to the last saved

@@ -57,6 +57,9 @@ package final class ClassLink: Sendable {
         }
     }
 
+    /// The state, or `nil` during the first attempt to join.
+    package var current: State? { state.withLock { $0.now } }
+
     private func set(_ now: State) { state.withLock { $0.now = now } }
 
     /// Keeps the learner connected to the class until the task is canceled.

@@ -39,6 +39,8 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     case createFromFile(FileObjectKind, name: String, path: String, OperationID)
     /// Open the spec in the user's editor and reply with ``ConsoleMessage/editedSpec(_:_:)``.
     case editSpec(ObjectReference)
+    /// Open an existing file in the user's editor and report the result with a notice.
+    case editFile(String)
     /// Send the edited spec and reply with ``ConsoleMessage/outcome(_:_:)``.
     case changeSpec(ObjectReference, version: UInt64, SpecEdit, OperationID)
     /// Create the new config or secret and switch the services to it.

@@ -26,6 +26,8 @@ package indirect enum ConsoleMessage: Sendable {
     case swarmJSON(String?)
     /// The spec that the user edited, or the error that prevented editing.
     case editedSpec(ObjectReference, Result<SpecEdit, EngineError>)
+    /// The user has closed the editor of a file.
+    case editedFile(String, isChanged: Bool)
     /// The response from the embedded DNS server.
     case nameAnswer(NameQuery, Result<NameAnswer, EngineError>)
     /// The predicted result of a change that has not been applied yet.

@@ -221,7 +221,7 @@ extension TextPage.Content {
         case .events: .eventPage
         case .aliases: .aliases
         case .lessons: .lessons
-        case .messages: .messages
+        case .messages, .copy: .messages
         case .docker: .docker
         case .plugin: .output
         case .whatIf: .whatIf
@@ -250,7 +250,7 @@ extension TextPage.Content {
         case .safeDrain(let id), .access(.node(let id)): .node(id)
         case .help, .operations, .plan, .lookup, .requests, .zones, .joinToken, .unlockKey,
             .swarm, .events, .aliases, .messages, .docker, .plugin, .whatIf, .raw, .rebalance,
-            .checks, .updates, .diagnostics, .forwards, .lessons, .access, .storage(.pull),
+            .checks, .updates, .diagnostics, .forwards, .lessons, .copy, .access, .storage(.pull),
             .storage(.prune),
             .maintenance, .subcommand:
             nil

@@ -23,9 +23,9 @@ extension ConsoleModel {
 
     /// Whether the user has changed a cluster that is deleted when the console exits.
     ///
-    /// A lesson builds its cluster again at any time.
+    /// A lesson builds its cluster again at any time, and a copy is meant to be discarded.
     var hasUnsavedCluster: Bool {
-        guard settings.isForgotten, lessons.run == nil else { return false }
+        guard settings.isForgotten, lessons.run == nil, !isCopy else { return false }
         return operations.operations.contains { operation in
             let isReading =
                 subcommands[operation.id]?.call.isChange == false

@@ -141,6 +141,8 @@ package struct ConsoleModel: Sendable {
         case .json(let reference, let text): handle(json: text, of: reference)
         case .swarmJSON(let text): handle(swarm: text)
         case .editedSpec(let reference, let edit): return handle(reference, edit)
+        case .editedFile(let path, true): toast("saved to \(path)", .success)
+        case .editedFile(let path, false): toast("\(path) is unchanged", .information)
         case .workProgress(let id, let lines, let ended): handle(id, progress: lines, ended: ended)
         case .themeChanged(let name, let error): handle(theme: name, error: error)
         case .themeRequested(let name): return [.setTheme(name)]

@@ -145,6 +145,8 @@ struct DialogBuilder {
         contents.addLine("The cluster rewinds to \(time) and its clock is paused.")
         contents.addLine("To resume, press F9 to show the clock, then press Space.")
         contents.warn("all changes in the last \(Age.text(now - moment)) will be undone")
+        contents.action = .branch(moment)
+        guard snapshot.origin == nil else { return contents }
         contents.addLine(
             "A copy of the current journal is saved next to the cluster's journal.",
             .dim
@@ -152,7 +154,6 @@ struct DialogBuilder {
         if isForgotten {
             contents.addLine("Both files are deleted when this cluster's console exits.", .dim)
         }
-        contents.action = .branch(moment)
         return contents
     }
 }

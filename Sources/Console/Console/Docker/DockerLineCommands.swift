@@ -17,6 +17,27 @@ enum DockerLineCommands {
             readsLine: true
         ) { model, call throws(PromptError) in try model.runDocker(call.line) },
         Command(
+            "ls [DIRECTORY]",
+            "list the files in the working directory",
+            arguments: [.file],
+            counts: 0...500,
+            takesOptions: true,
+            yieldsPrefixes: true
+        ) { model, call throws(PromptError) in
+            try model.runDocker("ls" + call.line.drop { $0 != " " })
+        },
+        Command(
+            "cat FILE",
+            "show a file",
+            arguments: [.file],
+            counts: 1...500,
+            takesOptions: true,
+            readsLine: true,
+            yieldsPrefixes: true
+        ) { model, call throws(PromptError) in
+            try model.runDocker("cat" + call.line.drop { $0 != " " })
+        },
+        Command(
             "cd DIRECTORY",
             "change the working directory for file paths",
             aliases: ["pwd"],

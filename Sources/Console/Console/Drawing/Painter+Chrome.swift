@@ -117,6 +117,16 @@ extension Painter {
     private func identity(called name: String) -> [Line] {
         guard let snapshot = model.cluster?.snapshot else { return [Line("skep", .title)] }
         if let replay = model.replay { return [replayIdentity(replay, called: name)] }
+        if let origin = snapshot.origin {
+            let time = Age.timeOfDay(nanoseconds: snapshot.wallTime(of: origin.takenAt).nanoseconds)
+            return [
+                [
+                    Span("skep ", .title),
+                    Span(" " + localized("COPY from \(time)") + " ", .bannerTraining),
+                    Span(" " + name, .accent),
+                ]
+            ]
+        }
         let badge =
             switch snapshot.source {
             case .simulated where snapshot.hasRealReplicas: Span(" LOCAL ", .bannerTraining)

@@ -9,6 +9,8 @@ import SwarmModel
 /// The open lesson.
 struct LessonFeature: ConsoleFeature {
     fileprivate(set) var run: LessonRun?
+    /// Why the learner is not in the class that they asked to join.
+    fileprivate(set) var notJoined: LocalizedText?
     /// The keys and commands that the solutions used.
     fileprivate(set) var usedCommands: [String] = []
     /// Whether the last error changed since the goal was checked.
@@ -48,6 +50,9 @@ extension ConsoleModel {
         case .sent(let lesson, let step):
             toast("your trainer moved on to step \(step + 1)", .information)
             return [.tab(.attach("lesson:\(lesson):\(step)"))]
+        case .notJoined(let reason):
+            lessons.notJoined = reason
+            return []
         case .refused(let text):
             noteForLesson(error: text)
             return []
@@ -146,7 +151,10 @@ extension ConsoleModel {
         if let key { effects += press(lessonKey: key) }
         let text = lessons.run.map { LessonStripText($0, in: self) }
         lessons.run?.lines = text?.lines ?? []
-        lessons.run?.feedback = text?.feedback ?? []
+        let absence = lessons.notJoined.map {
+            Line("not in the class: \($0)", .bad).wrapped(toWidth: max(10, size.columns - 2))
+        }
+        lessons.run?.feedback = (absence ?? []) + (text?.feedback ?? [])
         return effects
     }
 

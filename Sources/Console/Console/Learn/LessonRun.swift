@@ -1,3 +1,4 @@
+package import Localization
 package import Basics
 import Cells
 import ClusterSession
@@ -30,6 +31,8 @@ package enum LessonMessage: Sendable {
     case begin(Lesson, step: Int)
     /// The trainer moved all learners to a step.
     case sent(lesson: String, step: Int)
+    /// Why the learner is not in the class, or `nil` after joining.
+    case notJoined(LocalizedText?)
     /// A request completed, with the error if it failed.
     case executed(LessonRequest, rejection: SafeText?)
     /// A command that was run for the learner was rejected.

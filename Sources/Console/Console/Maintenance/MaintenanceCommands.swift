@@ -224,7 +224,7 @@ extension DialogBuilder {
             contents.rejection = "another maintenance is unfinished; see :maintenance"
         }
         contents.addLine("One node at a time: \(Amount.list(nodes.map(\.displayName)))")
-        if !command.isEmpty {
+        if !command.isEmpty, cluster.snapshot.origin == nil {
             contents.addLine(
                 "skep drains the node, runs the command on this machine, and returns the node to service."
             )

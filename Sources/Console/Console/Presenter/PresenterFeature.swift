@@ -1,3 +1,4 @@
+import Operations
 import Basics
 import Cells
 import ClusterSession
@@ -8,8 +9,8 @@ import Reports
 struct PresenterFeature: ConsoleFeature {
     struct Press: Sendable {
         let key: Key
-        /// What the key did, or `nil` if it went to a prompt or dialog.
-        let title: LocalizedText?
+        /// What the key did or the command that it entered, or `nil` for any other key of a prompt or dialog.
+        var title: LocalizedText?
         var count = 1
         var until: WallTime
     }
@@ -52,7 +53,11 @@ struct PresenterFeature: ConsoleFeature {
 
     fileprivate mutating func add(_ key: Key, title: LocalizedText?, at now: WallTime) {
         var press = Press(key: key, title: title, until: now + Self.visibleTime)
-        if presses.last?.key == key, let last = presses.popLast() { press.count = last.count + 1 }
+        if presses.last?.key == key, let last = presses.popLast() {
+            press.count = last.count + 1
+            // The Enter that confirms a command's dialog keeps the command on screen.
+            press.title = title ?? last.title
+        }
         presses = presses.suffix(5) + [press]
     }
 }
@@ -68,8 +73,19 @@ extension ConsoleModel {
             }
         if isTyping, case .character = key { return }
         let isForScreen = layer == nil && lessons.run?.isListening != true
-        let title = isForScreen ? settings.keymap.action(for: key, on: surface)?.title : nil
+        var title = isForScreen ? settings.keymap.action(for: key, on: surface)?.title : nil
+        if key == .enter, case .prompt(let prompt) = layer, prompt.kind == .command {
+            title = LocalizedText(named: ":" + Self.withoutCredentials(prompt.editor.text))
+        }
         presenter.add(key, title: title, at: now)
+    }
+
+    /// A recording keeps the presenter's bar.
+    private static func withoutCredentials(_ line: String) -> String {
+        let name = String(PromptSpelling.withoutProgram(line).prefix { $0 != " " })
+        if (try? CommandRegistry.command(name))?.name == "unlock" { return name + " …" }
+        var mask = CredentialMask()
+        return mask.text(line)
     }
 
     /// Returns the rows for the keys and the caption.

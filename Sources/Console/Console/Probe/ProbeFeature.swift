@@ -53,6 +53,9 @@ struct ProbeFeature: ConsoleFeature {
                 snapshot.hasRealReplicas
                 ? .url("http://localhost:\(port)/") : .simulatedPort(UInt32(port))
         }
+        if case .url = address, model.isCopy {
+            throw PromptError("a copy cannot probe a URL; use :probe PORT")
+        }
         let effects = stop(&model)
         let run = Run(
             id: model.takeNodeCallID(),

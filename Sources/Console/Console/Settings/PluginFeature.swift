@@ -24,6 +24,10 @@ extension ConsoleModel {
     /// Runs a plugin on the selected object.
     mutating func run(_ plugin: Plugin) -> [ConsoleEffect] {
         guard let selection, let cluster else { return [] }
+        if isCopy {
+            toast("plugins do not run in a copy, because they could reach the real swarm", .warning)
+            return []
+        }
         let call = PluginCall(
             name: plugin.name,
             command: plugin.command,

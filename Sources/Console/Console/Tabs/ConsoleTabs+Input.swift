@@ -64,6 +64,9 @@ extension ConsoleTabs {
         case .exchange(let target):
             leaving.insert(client)
             return open(target, for: client)
+        case .copy:
+            leaving.remove(client)
+            return [.copy(client)]
         case .close: return close(client)
         case .show(let index): return show(index)
         case .named(let name):
@@ -79,6 +82,9 @@ extension ConsoleTabs {
             }
             return show((shown + count % tabs.count + tabs.count) % tabs.count)
         case .split: return toggleSplit()
+        case .plan where tabs.contains { $0.id == client && $0.model.isCopy }:
+            toast("a copy cannot deploy to another tab; use :deploy in that tab")
+            return []
         case .plan(let call, let name, let line):
             guard let index = index(named: name), tabs[index].id != client else {
                 toast("no other tab is named \(name); open one with :attach HOST or CONTEXT")

@@ -22,6 +22,8 @@ package enum TabRequest: Hashable, Sendable {
     case split
     /// Opens a tab for an engine address, a Docker context or one of skep's built-in clusters.
     case attach(String)
+    /// Opens a tab with a simulated copy of this tab's cluster.
+    case copy
     /// Opens another cluster, which replaces this tab once it is open.
     case exchange(String)
     /// Shows the tab with the given name or number, and plans a stack on its cluster.
@@ -34,6 +36,8 @@ package enum TabEffect: Hashable, Sendable {
     case console(ConsoleEffect, TabID)
     /// Connects to a cluster and opens a tab for it, or reports the error to the requesting tab.
     case open(String, client: TabID)
+    /// Copies a tab's cluster and opens a tab for the copy, or reports the error to that tab.
+    case copy(TabID)
     /// Closes a tab's session.
     case end(TabID)
     /// Applies the theme of the focused tab.
@@ -162,11 +166,14 @@ package struct ConsoleTabs: Sendable {
         guard let index = tabs.indices.first(where: { tabs[$0].id == id }) else { return [] }
         let toasts = tabs[index].model.toasts.toasts
         let effects = tabs[index].model.update(message)
+        let isCopy = tabs[index].model.isCopy
         if !isSeen(id) { passOn(from: index, since: toasts) }
         return effects.flatMap { effect -> [TabEffect] in
             switch effect {
             case .tab(let request): execute(request, client: id)
             case .quit: quit(after: message, client: id)
+            // Outside the console, nothing would show that the event is only rehearsed.
+            case .notify where isCopy: []
             default: [.console(effect, id)]
             }
         }

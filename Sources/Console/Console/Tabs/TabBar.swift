@@ -1,6 +1,6 @@
 import Basics
 import Cells
-import ClusterSession
+package import ClusterSession
 import Localization
 import Reports
 
@@ -22,7 +22,7 @@ extension ClusterSource {
     /// A short name for narrow spaces.
     ///
     /// A socket path is shortened to its file name.
-    var shortName: String {
+    package var shortName: String {
         guard !isEmbedded, name.hasPrefix("unix://"), let last = name.split(separator: "/").last
         else { return name }
         return String(last)
@@ -40,7 +40,8 @@ extension TabSummary {
             : snapshot?.source.isSimulated == false
                 ? Span(" LIVE ", .bannerProduction)
                 : snapshot?.hasRealReplicas == true
-                    ? Span(" LOCAL ", .bannerTraining) : Span(" SIM ", .bannerTraining)
+                    ? Span(" LOCAL ", .bannerTraining)
+                    : Span(tab.model.isCopy ? " COPY " : " SIM ", .bannerTraining)
         alarm = Self.alarm(of: tab.model)
     }
 

@@ -25,6 +25,15 @@ enum TabCommands {
             default: [.tab(.named(call.word(0)))]
             }
         },
+        Command(
+            "rehearse",
+            "open a simulated copy of this swarm in a new tab, to try changes and faults",
+            yieldsPrefixes: true
+        ) { model, _ in
+            if model.isCopy { return model.openText(.copy) }
+            model.toast("copying the swarm …", .information)
+            return [.tab(.copy)]
+        },
         Command("split", "toggle showing two tabs side by side") { _, _ in [.tab(.split)] },
     ]
 }

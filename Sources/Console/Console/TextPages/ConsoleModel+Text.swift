@@ -42,7 +42,8 @@ extension ConsoleModel {
         // These pages were pushed on top of the event list, so return to it.
         case .raw(.event), .raw(.events): return goBack()
         case .help, .plan, .lookup, .requests, .zones, .joinToken, .unlockKey, .events, .messages,
-            .lessons, .plugin, .whatIf, .why, .safeDrain, .rebalance, .checks, .updates, .forwards,
+            .lessons, .copy, .plugin, .whatIf, .why, .safeDrain, .rebalance, .checks, .updates,
+            .forwards,
             .docker, .access, .storage, .diagnostics, .releases, .maintenance, .subcommand:
             break
         }
@@ -279,6 +280,7 @@ extension ConsoleModel {
                 LessonListText.lines(settings.lessons ?? [], language: settings.language.rawValue),
                 indent: 6
             )
+        case .copy: page.lines = wrapped(cluster.map(CopyText.lines) ?? [], indent: 4)
         case .aliases: page.lines = wrapped(AliasText.lines(settings.aliases), indent: 18)
         case .docker: page.lines = docker.lines(width: layout.logArea.columns)
         case .messages: page.lines = MessageText.lines(messages, width: layout.logArea.columns)

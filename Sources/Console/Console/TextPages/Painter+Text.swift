@@ -83,6 +83,7 @@ extension Painter {
         case .subcommand(let id): model.subcommands[id]?.call.title.safe ?? ""
         case .aliases: localized("aliases").safe
         case .lessons: localized("lessons").safe
+        case .copy: localized("about this copy").safe
         case .messages: localized("messages").safe
         case .docker: "docker"
         case .plugin(let id): model.plugins.runs[id]?.title ?? localized("output").safe

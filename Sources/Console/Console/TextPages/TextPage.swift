@@ -41,6 +41,8 @@ struct TextPage: Sendable {
         case events
         case aliases
         case lessons
+        /// What a copy of a swarm assumes.
+        case copy
         case messages
         /// The Docker commands that the user ran, and their output.
         case docker

@@ -44,6 +44,7 @@ package struct ClusterState: Sendable {
     package init(_ snapshot: ClusterSnapshot, receivedAt: WallTime) {
         self.snapshot = snapshot
         self.receivedAt = receivedAt
+        inventories = snapshot.copiedInventories ?? [:]
         orderNodes()
         orderServices()
         stacks = StackIndex(store: snapshot.store)
@@ -68,6 +69,7 @@ package struct ClusterState: Sendable {
         if next.store.version == store.version, !differences.isEmpty { uncounted += 1 }
         let before = snapshot.topology
         snapshot = next
+        if differences.volumesDiffer, let copied = next.copiedInventories { inventories = copied }
         if before.zones != next.topology.zones { noteZones() }
         self.receivedAt = receivedAt
         if differences.nodes.contains(where: { $0.changesNames }) {

@@ -208,6 +208,7 @@ extension CommandTerm {
     private static let simulation = [
         Self("fault", shell: "", "chaos, break, inject, partition, outage, latency"),
         Self("heal", shell: ""),
+        Self("rehearse", shell: "", "clone, practice, game day"),
         Self("zones", shell: "", "region, datacenter, topology"),
         Self("speed", shell: "", "clock, faster, slower"),
         Self("seek", shell: "", "rewind, time travel"),

@@ -1,4 +1,4 @@
-import SwarmModel
+package import SwarmModel
 
 /// The available images and the behavior of their containers.
 ///
@@ -39,6 +39,12 @@ package struct ImageCatalog: Hashable, Codable, Sendable {
         let tag = reference.tag ?? "latest"
         if let entry = entry(for: repository) { return entry.profile(tag: tag) }
         return UnknownImage.profile(repository: repository, tag: tag)
+    }
+
+    /// Whether a container runs until it is stopped, because neither its image nor its command ends it.
+    package func runsForever(_ spec: ContainerSpec) -> Bool {
+        guard let profile = profile(of: spec.image) else { return false }
+        return profile.exit(of: spec) == nil && !Agents.isCommandKnown(spec)
     }
 
     /// Strips the implicit `docker.io/` and `library/` prefixes.
@@ -94,7 +100,11 @@ package struct TaggedImage: Hashable, Codable, Sendable {
         self.profile = profile
     }
 
+    /// The pattern of a public image, whose registry keeps getting new tags.
+    private static let any = "<any>"
+
     func matches(_ tag: String) -> Bool {
+        if pattern == Self.any { return !UnknownImage.isMissing(tag) }
         let parts = pattern.split(separator: "*", omittingEmptySubsequences: false)
         guard parts.count > 1 else { return pattern == tag }
         guard tag.hasPrefix(parts[0]), tag.hasSuffix(parts[parts.count - 1]) else { return false }

@@ -3,15 +3,21 @@ package enum UnknownImage {
     /// Tags that are treated as missing in every repository that is not in the catalog.
     package static let missingTags = ["bad", "missing", "nope", "nonexistent", "does-not-exist"]
 
+    static func isMissing(_ tag: String) -> Bool {
+        missingTags.contains(tag) || tag.hasPrefix("no-such")
+    }
+
     /// Returns the profile of a long-running service, unless the tag selects other behavior.
     ///
     /// Returns `nil` if the image does not exist.
     package static func profile(repository: String, tag: String) -> ImageProfile? {
-        if missingTags.contains(tag) || tag.hasPrefix("no-such") { return nil }
+        if isMissing(tag) { return nil }
         var profile = ImageProfile()
         profile.tag = tag
         profile.logs = plainLogs(repository + ":" + tag)
         apply(tag, to: &profile)
+        // A process that exits by itself gets no stop signal.
+        if !profile.exits.isEmpty { profile.logs.removeAll { $0.trigger == .stop } }
         return profile
     }
 

@@ -28,8 +28,10 @@ package enum RuleVersion: Int, Codable, Comparable, Sendable {
     /// A container reaches itself at a loopback address and at its own addresses, also before it is
     /// healthy.
     case sixth = 6
+    /// Load balancers keep the tasks of a lost or cut-off machine until gossip has noticed.
+    case seventh = 7
 
-    package static let newest = sixth
+    package static let newest = seventh
 
     package static func < (lhs: Self, rhs: Self) -> Bool { lhs.rawValue < rhs.rawValue }
 }

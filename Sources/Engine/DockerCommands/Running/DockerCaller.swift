@@ -22,6 +22,9 @@ package protocol DockerCaller: Sendable {
     /// - Throws: An error in Go's wording, such as `open x: no such file or directory`.
     func contents(of path: String) throws(DockerCommandError) -> [UInt8]
 
+    /// Returns the paths that start with a prefix. A directory ends with a slash.
+    func paths(startingWith prefix: String) -> [String]
+
     /// Writes or appends to a file.
     ///
     /// - Throws: An error if the file cannot be written.
@@ -66,4 +69,6 @@ package protocol DockerCaller: Sendable {
 
 extension DockerCaller {
     package var machines: [String] { [] }
+
+    package func paths(startingWith prefix: String) -> [String] { [] }
 }

@@ -63,8 +63,8 @@ package struct DockerLineRunner: Sendable {
     private func outcome(of call: ShellRun.Call) async -> ShellRun.Outcome {
         var line: Invocation?
         do throws(DockerCommandError) {
-            if let directory = try directory(after: call.arguments) {
-                return ShellRun.Outcome(output: directory)
+            if let output = try output(ofFileCommand: call.arguments) {
+                return ShellRun.Outcome(output: output)
             }
             switch try DockerGrammar.read(call.arguments, width: caller.width) {
             case .help(let text): return ShellRun.Outcome(output: text)
@@ -81,9 +81,35 @@ package struct DockerLineRunner: Sendable {
         }
     }
 
-    /// Implements `cd` and `pwd`, and returns `nil` for any other program.
-    private func directory(after arguments: [String]) throws(DockerCommandError) -> String? {
+    /// Implements `cd`, `pwd`, `ls` and `cat`, and returns `nil` for any other program.
+    private func output(ofFileCommand arguments: [String]) throws(DockerCommandError) -> String? {
+        let paths = arguments.dropFirst().filter { !$0.hasPrefix("-") }
         switch arguments.first {
+        case "ls":
+            var names: [String] = []
+            for path in paths.isEmpty ? ["."] : paths {
+                let prefix = path.hasSuffix("/") ? path : path + "/"
+                let inside = caller.paths(startingWith: prefix).map {
+                    String($0.dropFirst(prefix.count))
+                }
+                let siblings = caller.paths(startingWith: String(prefix.dropLast()))
+                guard
+                    !inside.isEmpty || path == "."
+                        || siblings.contains(where: [path, prefix].contains)
+                else {
+                    throw DockerCommandError("ls: \(path): no such file or directory")
+                }
+                names += siblings.contains(path) ? [path] : inside
+            }
+            return names.map { $0 + "\n" }.joined()
+        case "cat":
+            if paths.isEmpty { throw DockerCommandError("cat: specify a file") }
+            var bytes: [UInt8] = []
+            for path in paths { bytes += try caller.contents(of: path) }
+            guard let text = String(validating: bytes, as: UTF8.self) else {
+                throw DockerCommandError("cat: only text files are supported")
+            }
+            return text
         case "pwd": return caller.directory + "\n"
         case "cd":
             if arguments.count > 2 { throw DockerCommandError("cd: too many arguments") }

@@ -17,7 +17,8 @@ extension NodeEngines {
     }
 
     package func inventories(of nodes: [NodeID], timeout: Duration) async -> NodeInventories {
-        await readEach(nodes, timeout: timeout) { node, engine in
+        if let copied = await session.snapshot().copiedInventories { return copied }
+        return await readEach(nodes, timeout: timeout) { node, engine in
             try await engine.inventory(of: node)
         }
     }

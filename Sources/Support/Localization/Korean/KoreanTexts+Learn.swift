@@ -86,8 +86,6 @@ extension KoreanTexts {
             수업에서 모르는 코드입니다. 입력할 줄을 다시 받으세요
         your trainer uses another version of skep and cannot see your progress
             강사의 skep 버전이 달라 진도가 보이지 않습니다
-        %@ %@/%@, for %@ min
-            %@ %@/%@, %@분째
         enter view cluster · s move everyone to this step · q quit
             enter 클러스터 보기 · s 모두 이 단계로 · q 끝내기
         %@ have passed
@@ -454,5 +452,39 @@ extension KoreanTexts {
             발표 모드 켜기/끄기: 누른 키, 자막, 간결한 화면
         show a caption in presenter mode; no text removes it
             발표 모드에서 자막 보이기. 글이 없으면 지웁니다
+        %@, %@, for %@ min
+            %@, %@, %@분째
+        not in the class: %@
+            수업에 참가하지 못했습니다: %@
+        is being updated
+            업데이트 중
+        has a paused update
+            업데이트가 일시 중지됨
+        has completed its update
+            업데이트 완료됨
+        is rolling back
+            롤백 중
+        has a paused rollback
+            롤백이 일시 중지됨
+        has rolled back
+            롤백 완료됨
+        must start an update
+            업데이트를 시작해야 함
+        must have a paused update
+            업데이트가 일시 중지되어야 함
+        must complete its update
+            업데이트가 완료되어야 함
+        must start a rollback
+            롤백을 시작해야 함
+        must have a paused rollback
+            롤백이 일시 중지되어야 함
+        must finish a rollback
+            롤백이 완료되어야 함
+        list the files in the working directory
+            작업 디렉터리의 파일 목록
+        show a file
+            파일 내용 보기
+        %@ is unchanged
+            %@{은} 바뀌지 않았습니다
         """#
 }

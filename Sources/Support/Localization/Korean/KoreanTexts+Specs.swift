@@ -24,8 +24,8 @@ extension KoreanTexts {
             따옴표가 닫히지 않았습니다: 레이블 전체를 따옴표로 묶으세요
         The labels are unchanged.
             바뀐 레이블이 없습니다.
-        edit the full spec in $EDITOR and review the diff before it is applied
-            $EDITOR로 스펙 전체 편집, 보내기 전에 변경 내용 표시
+        edit the full spec in $EDITOR and review the diff before it is applied, or edit a file
+            $EDITOR로 스펙 전체를 편집하고 보내기 전에 변경 내용 표시, 또는 파일 편집
         usage: edit service NAME, edit node NAME
             사용법: edit service NAME, edit node NAME
         run a command in a task's container (default: a shell)

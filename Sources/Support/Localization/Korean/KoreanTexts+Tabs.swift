@@ -40,5 +40,43 @@ extension KoreanTexts {
             ✗ 리더 없음
         ▲ %@ not ready
             ▲ %@ ready 아님
+        open a simulated copy of this swarm in a new tab, to try changes and faults
+            이 스웜의 시뮬레이션 사본을 새 탭에서 열어 변경과 장애 시험하기
+        copying the swarm …
+            스웜을 복사하는 중 …
+        COPY from %@
+            %@의 사본
+        about this copy
+            이 사본에 대하여
+        This is a simulated copy of %@, taken at %@.
+            %2$@에 복사한 %1$@의 시뮬레이션 사본입니다.
+        It cannot reach the swarm, and is discarded when you close the tab.
+            실제 스웜에는 접근할 수 없고, 탭을 닫으면 사라집니다.
+        Press Esc to start. :rehearse shows this page again.
+            Esc를 눌러 시작하세요. 이 화면은 :rehearse로 다시 볼 수 있습니다.
+        Assumptions
+            가정
+        Containers start, stop and fail as their recent tasks did. A new image is assumed to work.
+            컨테이너는 최근 태스크처럼 시작하고, 멈추고, 실패합니다. 새 이미지는 정상이라고 가정합니다.
+        Every node has every image. Links and disks have no delay.
+            모든 노드에 모든 이미지가 있습니다. 링크와 디스크에는 지연이 없습니다.
+        Where several nodes fit, Swarm can choose another one.
+            알맞은 노드가 여럿이면 스웜은 다른 노드를 고를 수 있습니다.
+        Logs, usage and responses are simulated. Secrets and volumes are empty.
+            로그, 사용량, 응답은 시뮬레이션입니다. 비밀 값과 볼륨은 비어 있습니다.
+        Gates, node commands, plugins and URL probes do not run.
+            게이트, 노드 명령, 플러그인, URL 프로브는 실행되지 않습니다.
+        Nodes with data
+            데이터가 있는 노드
+        no data yet
+            아직 데이터 없음
+        The volumes of %@ could not be listed.
+            %@의 볼륨 목록을 읽지 못했습니다.
+        a copy cannot deploy to another tab; use :deploy in that tab
+            사본에서는 다른 탭에 배포할 수 없습니다. 그 탭에서 :deploy를 쓰세요
+        a copy cannot probe a URL; use :probe PORT
+            사본에서는 URL에 프로브를 보낼 수 없습니다. :probe PORT를 쓰세요
+        plugins do not run in a copy, because they could reach the real swarm
+            플러그인은 실제 스웜에 접근할 수 있으므로 사본에서는 실행되지 않습니다
         """#
 }
