@@ -162,7 +162,7 @@ steps:
       - en: After `:leave node2`, check `docker node ls` until the node is `Down`.
         ko: "`:leave node2` 다음에 `docker node ls`를 보면서 `Down`이 될 때까지 기다리세요."
       - en: Then type `:docker node rm node2`. In the dialog, type `node2` to confirm and press Enter.
-        ko: "이제 `:docker node rm node2`를 쓰세요. 확인 창이 뜨면 `node2`를 치고 엔터를 누릅니다."
+        ko: "이제 `:docker node rm node2`를 쓰세요. 대화 상자가 뜨면 `node2`를 치고 엔터를 누릅니다."
     solution:
       docker:
         - ":leave node2"

@@ -195,7 +195,7 @@ steps:
       - en: The PORTS column of `docker service ls` shows which service uses port 8020.
         ko: "`docker service ls`의 PORTS를 보면 누가 8020을 쓰는지 나옵니다."
       - en: Run `docker service rm old-page` and type `old-page` in the dialog to confirm. Then create `num-web`.
-        ko: "먼저 `docker service rm old-page`, 그다음 `num-web`을 만듭니다. 확인 창이 뜨면 `old-page`를 한 번 더 치세요."
+        ko: "먼저 `docker service rm old-page`, 그다음 `num-web`을 만듭니다. 대화 상자가 뜨면 `old-page`를 한 번 더 치세요."
       - en: "`:docker service create --replicas 3 --network test-12 --publish 8020:80 --name num-web diamol/numbers-web:v3`"
         ko: "`:docker service create --replicas 3 --network test-12 --publish 8020:80 --name num-web diamol/numbers-web:v3`"
     solution:

@@ -1,7 +1,7 @@
 # Give a service a password that only its containers can read, then rotate it.
 title:
   en: Secrets
-  ko: 시크릿
+  ko: 비밀 값
 about:
   en: Give a password only to the containers that need it, then rotate it.
   ko: 필요한 컨테이너만 읽을 수 있게 비밀번호를 맡기고, 끊김 없이 새것으로 바꿉니다.
@@ -42,8 +42,8 @@ steps:
         Store `todo-list/secrets/secrets.json` as `todo-list-secret`. The command is similar to the one for configs:
         `docker secret create NAME FILE`.
       ko: |
-        할 일 목록이 곧 데이터베이스를 쓰게 되어 비밀번호가 필요합니다. 컨피그에 넣으면 누구나 읽을 수 있습니다.
-        시크릿은 컨피그와 똑같은데 문이 잠겨 있습니다. 한번 넣으면, 허락받은 컨테이너 안에서만 다시 볼 수 있습니다.
+        할 일 목록이 곧 데이터베이스를 쓰게 되어 비밀번호가 필요합니다. 컨피그 객체에 넣으면 누구나 읽을 수 있습니다.
+        비밀 값은 컨피그 객체와 똑같은데 문이 잠겨 있습니다. 한번 넣으면, 허락받은 컨테이너 안에서만 다시 볼 수 있습니다.
 
         `todo-list/secrets/secrets.json`을 `todo-list-secret`이라는 이름으로 맡기세요. 한 단어만 빼면 아는 명령입니다.
         `docker secret create 이름 파일`입니다.
@@ -59,7 +59,7 @@ steps:
             `docker config rm`, and use `docker secret create`. In production, you would also change the password,
             because someone may have seen it.
           ko: |
-            시크릿이 아니라 컨피그를 만들었습니다. `docker config inspect --pretty`만 쳐도 비밀번호가 보입니다.
+            비밀 값이 아니라 컨피그 객체를 만들었습니다. `docker config inspect --pretty`만 쳐도 비밀번호가 보입니다.
             `docker config rm`으로 지우고 `docker secret create`로 다시 맡기세요. 실무였다면 이미 새어 나간 셈 치고
             비밀번호부터 바꿔야 합니다.
         try:
@@ -78,7 +78,7 @@ steps:
           - docker secret create secrets.json todo-list/secrets/secrets.json
     hints:
       - en: Use the command that creates a config, but change the resource type.
-        ko: 컨피그를 맡길 때 쓴 명령을 떠올려 보세요. 종류만 바꾸면 됩니다.
+        ko: 컨피그 객체를 맡길 때 쓴 명령을 떠올려 보세요. 종류만 바꾸면 됩니다.
       - en: Press `:` and start with `docker secret create todo-list-secret`.
         ko: "`:`를 누르고 `docker secret create todo-list-secret`으로 시작하세요."
       - en: Add the file, `todo-list/secrets/secrets.json`, then press Enter twice.
@@ -108,7 +108,7 @@ steps:
         Deploy that file to the stack `todo`. Run `docker stack ps todo` to see the old container replaced by one that
         has the password.
       ko: |
-        시크릿은 서비스가 달라고 해야 그 컨테이너에 들어갑니다. `todo-list/v4.yml`이 그렇게 합니다. 컨피그 옆,
+        비밀 값은 서비스가 달라고 해야 그 컨테이너에 들어갑니다. `todo-list/v4.yml`이 그렇게 합니다. 컨피그 객체 옆,
         `/app/config/secrets.json`에 넣어 달라고 적혀 있습니다.
 
         이 파일을 `todo` 스택에 배포하세요. `docker stack ps todo`를 보면 예전 컨테이너가 물러나고, 비밀번호를 받은 새
@@ -153,7 +153,7 @@ steps:
             You removed the service, but the secret still exists because it is not part of the stack. You can deploy
             `v4.yml` right away.
           ko: |
-            서비스가 사라졌습니다. 시크릿은 그대로 있습니다. 스택이 아니라 스웜이 갖고 있기 때문입니다. 바로
+            서비스가 사라졌습니다. 비밀 값은 그대로 있습니다. 스택이 아니라 스웜이 갖고 있기 때문입니다. 바로
             `v4.yml`을 배포하면 됩니다.
         try:
           - docker stack rm todo
@@ -165,7 +165,7 @@ steps:
             The secret is not mounted at `/app/config/secrets.json`, so the app does not read it. Deploy `v4.yml`,
             which sets that path.
           ko: |
-            시크릿이 `/app/config/secrets.json`에 마운트되지 않아서 앱이 읽지 않습니다. 그 경로가 지정된 `v4.yml`을
+            비밀 값이 `/app/config/secrets.json`에 마운트되지 않아서 앱이 읽지 않습니다. 그 경로가 지정된 `v4.yml`을
             배포하세요.
         try:
           - docker service update --detach --secret-add todo-list-secret todo_todo-web
@@ -205,7 +205,7 @@ steps:
         where the app reads it.
       ko: |
         정오에 데이터베이스 비밀번호가 바뀝니다. 새 비밀번호는 `todo-list/secrets/secrets-noon.json`에 있습니다.
-        컨피그처럼 새 이름으로 맡기세요. `todo-list-secret-2`로 하세요.
+        컨피그 객체처럼 새 이름으로 맡기세요. `todo-list-secret-2`로 하세요.
 
         그다음 `docker service update` 한 줄로 바꿔 끼웁니다. `--secret-rm 이름`이 예전 것을 빼고,
         `--secret-add source=이름,target=경로`가 새것을 넣습니다. 앱이 찾는 경로 `/app/config/secrets.json`은 그대로
@@ -217,7 +217,7 @@ steps:
         updated: all
         say: {en: the app has todo-list-secret-2 at the same path, ko: 같은 경로에 todo-list-secret-2를 받아 실행 중}
       - not: [{service: todo_todo-web, secrets: [todo-list-secret]}]
-        say: {en: the app no longer uses the old secret, ko: 예전 시크릿은 빠짐}
+        say: {en: the app no longer uses the old secret, ko: 예전 비밀 값은 빠짐}
       - not: [{service: todo_todo-web, since-begin: new}]
         say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
     wrong:
@@ -260,7 +260,7 @@ steps:
             The old secret is still mounted at that path, and two secrets cannot share a path. Remove it in the same
             command with `--secret-rm todo-list-secret`.
           ko: |
-            그 경로에는 예전 시크릿이 아직 있습니다. 한 자리에 파일 둘을 놓을 수는 없습니다. 같은 줄에
+            그 경로에는 예전 비밀 값이 아직 있습니다. 한 자리에 파일 둘을 놓을 수는 없습니다. 같은 줄에
             `--secret-rm todo-list-secret`도 붙이세요.
         try:
           - docker secret create todo-list-secret-2 todo-list/secrets/secrets-noon.json
@@ -275,7 +275,7 @@ steps:
             The app cannot find the new secret. Without `target=`, it is mounted at `/run/secrets/todo-list-secret-2`.
             Remove it and add it again in one command, with `target=/app/config/secrets.json`.
           ko: |
-            새 시크릿이 들어갔지만 앱이 찾는 곳이 아닙니다. `target=`이 없으면 `/run/secrets/todo-list-secret-2`에
+            새 비밀 값이 들어갔지만 앱이 찾는 곳이 아닙니다. `target=`이 없으면 `/run/secrets/todo-list-secret-2`에
             놓입니다. `target=/app/config/secrets.json`을 붙여, 한 줄에서 뺐다가 다시 넣으세요.
         try:
           - docker secret create todo-list-secret-2 todo-list/secrets/secrets-noon.json
@@ -309,7 +309,7 @@ steps:
           - docker service update --detach --secret-rm todo-list-secret todo_todo-web
     hints:
       - en: You need two commands. The first creates the new secret and does not affect the service.
-        ko: 명령은 두 개입니다. 첫 번째는 새 시크릿을 만들 뿐, 아직 아무것도 바꾸지 않습니다.
+        ko: 명령은 두 개입니다. 첫 번째는 새 비밀 값을 만들 뿐, 아직 아무것도 바꾸지 않습니다.
       - en: After `docker secret create todo-list-secret-2`, update the service. Put both flags before the service name.
         ko: "`docker secret create todo-list-secret-2`로 만든 다음 업데이트합니다. 두 옵션은 서비스 이름 앞에 나란히 쓰세요."
       - en: |
@@ -366,7 +366,7 @@ question:
       secrets: [todo-list-secret]
       running: all
     - not: [{service: todo_todo-web, secrets: [todo-list-secret-2]}]
-      say: {en: the app no longer uses the new secret, ko: 새 시크릿은 빠짐}
+      say: {en: the app no longer uses the new secret, ko: 새 비밀 값은 빠짐}
   explanation:
     en: |
       The database would now reject the app's password. Add manual changes to the stack file right away. Otherwise, a

@@ -84,7 +84,7 @@ steps:
       - en: Do not change the service. Change the availability of the node.
         ko: 서비스는 건드릴 것 없습니다. 노드에게 쉬라고만 하세요.
       - en: In `:nodes`, select `node5` and press `r`. The dialog shows the nodes that its replicas will move to. Press `^o` to list each task.
-        ko: "`:nodes`에서 `node5`로 내려가 `r`을 누르세요. 레플리카가 옮겨 갈 노드가 확인 창에 나옵니다. `^o`를 누르면 태스크별 목록이 나옵니다."
+        ko: "`:nodes`에서 `node5`로 내려가 `r`을 누르세요. 레플리카가 옮겨 갈 노드가 대화 상자에 나옵니다. `^o`를 누르면 태스크별 목록이 나옵니다."
       - en: Or type `:docker node update --availability drain node5`, then press Enter twice.
         ko: "또는 `:docker node update --availability drain node5`를 쓰고 엔터를 두 번 누르세요."
     solution:
@@ -257,7 +257,7 @@ steps:
       - en: The key is a capital `W`, in the list of nodes.
         ko: 노드 목록에서 대문자 `W`를 누르세요.
       - en: Leave the command empty and press Enter. skep then reboots the simulated machine.
-        ko: 명령은 비워 두고 엔터를 누르세요. skep이 시뮬레이션 머신을 재부팅합니다.
+        ko: 명령은 비워 두고 엔터를 누르세요. skep이 시뮬레이션 컴퓨터를 재부팅합니다.
       - en: Or type `:maintenance node5`, then press Enter twice.
         ko: "또는 `:maintenance node5`를 쓰고 엔터를 두 번 누르세요."
     solution:
@@ -355,7 +355,7 @@ steps:
       - en: "`:fault` injects failures into the simulated cluster, and `kill` cuts a node's power."
         ko: "`:fault`는 이 콘솔이 일으킬 수 있는 온갖 사고이고, `kill`은 전원을 뽑는 것입니다."
       - en: Type `:fault kill node1` and press Enter. Read the dialog, then press Enter again.
-        ko: "`:fault kill node1`을 쓰고 엔터, 확인 창을 읽고 다시 엔터를 누르세요."
+        ko: "`:fault kill node1`을 쓰고 엔터, 대화 상자를 읽고 다시 엔터를 누르세요."
     solution:
       docker:
         - ":fault kill node1"
@@ -593,7 +593,7 @@ steps:
       - en: Run the command on the only remaining manager.
         ko: 매니저 셋 가운데 살아남은 노드에 하는 일입니다.
       - en: The dialog asks you to type the node name, because this cannot be undone.
-        ko: 되돌릴 수 없는 일이라, 확인 창에 노드 이름을 직접 쳐야 합니다.
+        ko: 되돌릴 수 없는 일이라, 대화 상자에 노드 이름을 직접 쳐야 합니다.
       - en: Type `:force-new-cluster node4` and press Enter. Then type `node4` and press Enter.
         ko: "`:force-new-cluster node4`를 쓰고 엔터, 이어서 `node4`를 치고 엔터를 누르세요."
     solution:
@@ -611,7 +611,7 @@ steps:
         `docker service ls` shows more than ten replicas. It counts the tasks on the lost nodes until you remove those
         nodes with `docker node rm`.
       ko: |
-        서비스도 네트워크도 시크릿도 그대로입니다. 매니저마다 전부 복사해 두었기 때문입니다. 지금은 매니저가
+        서비스도 네트워크도 비밀 값도 그대로입니다. 매니저마다 전부 복사해 두었기 때문입니다. 지금은 매니저가
         하나뿐이니 실무라면 곧바로 다른 노드를 승격하세요. 죽었던 매니저가 옛 기억을 가진 채 돌아오면 안 되니, 새
         노드처럼 다시 참가시켜야 합니다.
 

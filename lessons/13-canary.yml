@@ -69,7 +69,7 @@ steps:
 
         Abort the canary with `X` on that screen, or with `:rollout abort api`.
       ko: |
-        롤아웃 화면(`z`)은 이전 릴리스와 새 릴리스를 비교합니다. 둘 다 정상으로 보이지만 분당 오류 수와 새 태스크의
+        롤링 업데이트 화면(`z`)은 이전 릴리스와 새 릴리스를 비교합니다. 둘 다 정상으로 보이지만 분당 오류 수와 새 태스크의
         로그를 확인해 보세요.
 
         그 화면에서 `X`를 누르거나 `:rollout abort api`를 입력해 카나리를 중단하세요.
@@ -140,10 +140,10 @@ question:
     ko: 레플리카 넷 중 하나가 새 릴리스인 카나리가 있습니다. 서비스를 여섯으로 늘리면 추가된 레플리카는 어느 릴리스를 실행할까요?
   answers:
     - text: {en: The old release, ko: 이전 릴리스}
-      reply: {en: Swarm creates every task from the current spec., ko: 스웜은 모든 태스크를 현재 스펙으로 만듭니다.}
+      reply: {en: Swarm creates every task from the current spec., ko: 스웜은 모든 태스크를 현재 정의로 만듭니다.}
     - text: {en: The new release, ko: 새 릴리스}
       right: true
-      reply: {en: Correct. The canary is the current spec., ko: 맞습니다. 카나리가 현재 스펙입니다.}
+      reply: {en: Correct. The canary is the current spec., ko: 맞습니다. 카나리가 현재 정의입니다.}
   then:
     - docker service update --detach --update-delay 720h --image shop/api:1 api
     - wait 10s

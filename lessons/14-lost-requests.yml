@@ -50,7 +50,7 @@ steps:
         try: [docker service update --detach --update-order start-first web]
     hints:
       - {en: Start the probe before the update., ko: 업데이트 전에 프로브를 시작하세요.}
-      - {en: "On the rollout screen, `b` also starts and stops the probe.", ko: 롤아웃 화면에서는 `b`로도 프로브를 시작하고 멈춥니다.}
+      - {en: "On the rollout screen, `b` also starts and stops the probe.", ko: 롤링 업데이트 화면에서는 `b`로도 프로브를 시작하고 멈춥니다.}
       - {en: "Type `:set image web=shop/web:2`, then press `Enter` twice.", ko: "`:set image web=shop/web:2`를 입력하고 `Enter`를 두 번 누르세요."}
     solution:
       docker: [docker service update --detach --image shop/web:2 web]

@@ -51,7 +51,7 @@ steps:
             You removed a healthy node, which would have to rejoin the swarm once it is reachable. Remove a node only
             if it is permanently lost. Use undo to restore it.
           ko: |
-            멀쩡한 기계를 스웜에서 빼 버렸습니다. 선이 이어져도 처음부터 다시 참여해야 합니다. 영영 사라진 것만
+            멀쩡한 컴퓨터를 스웜에서 빼 버렸습니다. 선이 이어져도 처음부터 다시 참여해야 합니다. 영영 사라진 것만
             지우세요. 연락이 안 되는 것과는 다릅니다. 되돌리면 돌아옵니다.
         try:
           - docker node rm --force node4
@@ -93,7 +93,7 @@ steps:
           - docker service update --detach --force web
     hints:
       - en: The nodes are running, but the managers get no heartbeats from them. Check the network with `:zones`.
-        ko: 기계는 도는데 매니저에게는 소식이 안 옵니다. 그 사이에는 무엇이 있을까요? `:zones`에 나옵니다.
+        ko: 컴퓨터는 도는데 매니저에게는 소식이 안 옵니다. 그 사이에는 무엇이 있을까요? `:zones`에 나옵니다.
       - en: |
           `:zones` shows the data centers and the links between them. Check every link. After `node4` is back, also
           check which tasks it runs.
@@ -127,7 +127,7 @@ steps:
         `docker service update --force` or `:rebalance`. To diagnose this, check `docker node ls` and `:zones`.
         Suspect the network if all down nodes are outside the managers' data center.
       ko: |
-        "Down"은 매니저가 15초쯤 소식을 못 들었다는 뜻일 뿐, 기계가 어떤지는 말해 주지 않습니다. 스웜은 대신할
+        "Down"은 매니저가 15초쯤 소식을 못 들었다는 뜻일 뿐, 컴퓨터가 어떤지는 말해 주지 않습니다. 스웜은 대신할
         태스크를 띄웠고, 끊긴 저쪽의 컨테이너도 계속 돌았습니다. `docker service ls`에 `14/10`이라고 나온 까닭입니다.
         웹 페이지라면 괜찮지만, 청구서를 보내는 작업이라면 큰일입니다.
 

@@ -31,7 +31,7 @@ steps:
         "새 검색을 한 시간 전에 배포했는데 0/1입니다. 보여 드릴 게 없습니다. 오류도, 죽은 흔적도, 로그도 없고,
         처음부터 없었던 것 같습니다."
 
-        `search`가 빠른 디스크가 달린 유일한 기계 `node4`에서 돌고, 다시 시작해도 꼭 그리로 가게 되어 있으면
+        `search`가 빠른 디스크가 달린 유일한 컴퓨터 `node4`에서 돌고, 다시 시작해도 꼭 그리로 가게 되어 있으면
         해결입니다.
     goal:
       - service: search
@@ -83,7 +83,7 @@ steps:
             The service is running on a node that is labeled `ssd` but has no SSD. Swarm does not check labels against
             the hardware. Remove that label, and inspect `node4`.
           ko: |
-            돌기는 하는데 어디서 도는지 보세요. 레이블에는 `ssd`라고 썼지만 그 기계에 SSD는 없습니다. 레이블은 상자에
+            돌기는 하는데 어디서 도는지 보세요. 레이블에는 `ssd`라고 썼지만 그 컴퓨터에 SSD는 없습니다. 레이블은 상자에
             써 붙인 이름이지 내용물이 아니기 때문입니다. 그 레이블은 떼고 `node4`를 살펴보세요.
         try:
           - docker node update --label-add disk=ssd node1

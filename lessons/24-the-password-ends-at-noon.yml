@@ -31,7 +31,7 @@ steps:
         "지금 데이터베이스 비밀번호는 정오까지만 되고, 새 비밀번호는 벌써 됩니다. 손님이 계속 주문하고 있으니 쇼핑몰이
         1초도 끊기면 안 됩니다!"
 
-        쇼핑몰은 `/run/secrets/db-password`를 읽습니다. 거기에 `new-password.txt`로 만든 새 시크릿이 들어가고, 그동안
+        쇼핑몰은 `/run/secrets/db-password`를 읽습니다. 거기에 `new-password.txt`로 만든 새 비밀 값이 들어가고, 그동안
         `shop`의 태스크가 한 번도 끊기지 않았다면 해결입니다.
     goal:
       - service: shop
@@ -41,9 +41,9 @@ steps:
       - secrets: ">= 1"
         since-begin: new
         services: [shop]
-        say: {en: shop uses a new secret, ko: 새 시크릿 사용}
+        say: {en: shop uses a new secret, ko: 새 비밀 값 사용}
       - not: [{service: shop, secrets: [db-password-1]}]
-        say: {en: the old secret is detached, ko: 옛 시크릿은 빠짐}
+        say: {en: the old secret is detached, ko: 옛 비밀 값은 빠짐}
       # The task that used the old secret has stopped.
       - tasks: 0
         service: shop
@@ -86,7 +86,7 @@ steps:
             secret at that path instead. `source=…` is the secret name, and `target=…` is the file name.
           ko: |
             지금은 둘 다 들어 있는데, 쇼핑몰이 읽는 `/run/secrets/db-password`는 여전히 옛것입니다. 새것이 그 자리를
-            차지해야 합니다. `source=…`에는 시크릿 이름을, `target=…`에는 파일 이름을 쓰세요.
+            차지해야 합니다. `source=…`에는 비밀 값 이름을, `target=…`에는 파일 이름을 쓰세요.
         try:
           - docker secret create db-password-2 new-password.txt
           - docker service update --detach --update-order start-first --secret-add db-password-2 shop
@@ -98,7 +98,7 @@ steps:
             `/run/secrets/db-password` no longer exists, so the shop has no password. Mount the new secret with
             `target=db-password`.
           ko: |
-            `/run/secrets/db-password`가 없어져서 쇼핑몰에 비밀번호가 없습니다. 새 시크릿을 `target=db-password`로
+            `/run/secrets/db-password`가 없어져서 쇼핑몰에 비밀번호가 없습니다. 새 비밀 값을 `target=db-password`로
             마운트하세요.
         try:
           - docker secret create db-password-2 new-password.txt
@@ -106,7 +106,7 @@ steps:
           - wait 30s
     hints:
       - en: Secrets are immutable. Create a new secret, and update the shop to use it.
-        ko: 시크릿은 내용을 바꿀 수 없습니다. 새로 하나 만들고, 쇼핑몰에 알려 줘야 합니다.
+        ko: 비밀 값은 내용을 바꿀 수 없습니다. 새로 하나 만들고, 쇼핑몰에 알려 줘야 합니다.
       - en: |
           The update replaces the only task. `--update-order` controls whether the new task starts before the old one
           stops.
@@ -139,11 +139,11 @@ steps:
         Detaching a secret does not delete it, and `:secrets` lists unused secrets too. Should you remove an old
         secret or keep it?
       ko: |
-        파일 이름은 그대로이고 뒤에 있는 시크릿만 바뀌었으니 프로그램은 몰라도 됩니다. `start-first`면 새
+        파일 이름은 그대로이고 뒤에 있는 비밀 값만 바뀌었으니 프로그램은 몰라도 됩니다. `start-first`면 새
         태스크가 뜬 다음에 옛것이 끝납니다. 레플리카를 미리 둘로 늘려 두어도 끊기지 않습니다. 여러 서비스를
         한꺼번에 바꿀 때는 `:rotate secret`이 있습니다.
 
-        시크릿은 서비스에서 빼도 삭제되지 않으며, `:secrets`에는 쓰지 않는 시크릿도 나옵니다. 옛 시크릿은 지워야
+        비밀 값은 서비스에서 빼도 삭제되지 않으며, `:secrets`에는 쓰지 않는 비밀 값도 나옵니다. 옛 비밀 값은 지워야
         할까요, 남겨야 할까요?
 
 question:
@@ -158,16 +158,16 @@ question:
     - text: {en: The old password is restored, ko: 옛 비밀번호로 돌아갑니다}
       reply:
         en: The old spec is restored, but it only refers to the secret and does not contain it.
-        ko: 옛 설정은 돌아옵니다. 그런데 설정에는 시크릿의 이름만 있지 내용은 없습니다.
+        ko: 옛 설정은 돌아옵니다. 그런데 설정에는 비밀 값의 이름만 있지 내용은 없습니다.
     - text: {en: Docker rejects the rollback, ko: 도커가 롤백을 거절합니다}
       reply:
         en: Docker rejects an update that refers to a missing secret, but it does not check this for a rollback.
-        ko: 없는 시크릿으로 업데이트하면 거절합니다. 롤백은 그렇게 꼼꼼히 보지 않습니다.
+        ko: 없는 비밀 값으로 업데이트하면 거절합니다. 롤백은 그렇게 꼼꼼히 보지 않습니다.
     - text: {en: The shop goes down, ko: 쇼핑몰이 멈춥니다}
       right: true
       reply:
         en: Correct. The current task stops, and its replacement cannot start without the old secret.
-        ko: 맞습니다. 지금 태스크는 끝나고, 옛 태스크는 시크릿이 없어 뜨지 못합니다.
+        ko: 맞습니다. 지금 태스크는 끝나고, 옛 태스크는 비밀 값이 없어 뜨지 못합니다.
   then:
     - docker secret rm db-password-1
     - wait 10s
@@ -180,5 +180,5 @@ question:
       Keep an old secret for as long as you might roll back. Rollbacks also have their own order: `--rollback-order`
       defaults to `stop-first`.
     ko: |
-      되돌아갈지도 모르는 동안에는 옛 시크릿을 남겨 두세요. 그리고 롤백에는 따로 순서가 있습니다. `--rollback-order`는
+      되돌아갈지도 모르는 동안에는 옛 비밀 값을 남겨 두세요. 그리고 롤백에는 따로 순서가 있습니다. `--rollback-order`는
       말하지 않으면 `stop-first`입니다.

@@ -57,7 +57,7 @@ steps:
             With more replicas, one is available more often. But each still fails a minute after it becomes healthy,
             so scaling does not fix the problem.
           ko: |
-            많이 띄우면 그중 하나는 살아 있을 때가 많을 것입니다. 하지만 모두 건강해진 지 1분이면 죽습니다. 같은
+            많이 띄우면 그중 하나는 살아 있을 때가 많을 것입니다. 하지만 모두 정상이 된 지 1분이면 죽습니다. 같은
             고장을 더 많이 사들인 셈입니다.
         try:
           - docker service scale --detach numbers=6
@@ -172,5 +172,5 @@ question:
       Press `z` on the service to watch. Three new tasks become healthy, and the first fails a minute later. The site
       is down for about 30 seconds, and then the old version is restored automatically.
     ko: |
-      서비스에서 `z`를 눌러 지켜보세요. 새 태스크 셋이 건강해지고, 1분 뒤에 첫 번째가 죽습니다. 30초쯤 아무도 답하지
+      서비스에서 `z`를 눌러 지켜보세요. 새 태스크 셋이 정상이 되고, 1분 뒤에 첫 번째가 죽습니다. 30초쯤 아무도 답하지
       않다가 옛 버전이 돌아옵니다. 아무도 일어날 필요가 없었습니다.

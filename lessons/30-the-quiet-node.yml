@@ -126,7 +126,7 @@ question:
       A sixth node joins. The swarm runs `agent` and 4 replicas of `web`. If you do nothing, which tasks does the new
       node get?
     ko: |
-      여섯 번째 기계가 들어옵니다. `agent` 말고도 레플리카 4개짜리 `web`이 있습니다. 아무도 손대지 않으면 새 기계는
+      여섯 번째 컴퓨터가 들어옵니다. `agent` 말고도 레플리카 4개짜리 `web`이 있습니다. 아무도 손대지 않으면 새 컴퓨터는
       무엇을 받을까요?
   answers:
     - text: {en: "None", ko: 아무것도 안 받습니다}

@@ -103,10 +103,10 @@ question:
     en: You create another overlay network without options. Which MTU does it assume between the nodes?
     ko: 옵션 없이 오버레이 네트워크를 하나 더 만듭니다. 이 네트워크는 노드 사이의 MTU를 얼마로 가정할까요?
   answers:
-    - text: {en: "1400, because Docker measures it", ko: "1400, Docker가 측정하므로"}
+    - text: {en: "1400, because Docker measures it", ko: "1400, 도커가 측정하므로"}
       reply:
         en: Docker does not measure the MTU between nodes.
-        ko: Docker는 노드 사이의 MTU를 측정하지 않습니다.
+        ko: 도커는 노드 사이의 MTU를 측정하지 않습니다.
     - text: {en: "1500, the default", ko: "1500, 기본값"}
       right: true
       reply:

@@ -25,7 +25,7 @@ steps:
 
         Goal: find the cause, and move all tasks off the affected node before they fail too. Keep the other nodes active.
       ko: |
-        "`edge`의 레플리카 하나가 시작되지 않는데 로그에는 오류가 없습니다. 내일까지는 아무도 머신에 로그인할 수 없습니다."
+        "`edge`의 레플리카 하나가 시작되지 않는데 로그에는 오류가 없습니다. 내일까지는 아무도 컴퓨터에 로그인할 수 없습니다."
 
         목표: 원인을 찾고, 나머지 태스크도 실패하기 전에 문제의 노드에서 모두 옮기세요. 다른 노드는 활성 상태로 두세요.
     goal:

@@ -4,7 +4,7 @@ title:
   ko: 드레인 뒤의 서비스 중단
 about:
   en: A service has been down since a maintenance, although other nodes have room for it.
-  ko: 다른 노드에 여유가 있는데도 유지 보수 뒤로 서비스가 멈춰 있습니다.
+  ko: 다른 노드에 여유가 있는데도 유지보수 뒤로 서비스가 멈춰 있습니다.
 kind: trouble
 minutes: 5
 

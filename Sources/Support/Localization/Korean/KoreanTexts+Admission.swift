@@ -49,7 +49,7 @@ extension KoreanTexts {
         Let the service run on %@, or move the volume first.
             서비스가 %@에서 실행되도록 하거나 먼저 볼륨을 옮기세요.
         Swarm no longer lists the task that shows where %@ has volume %@.
-            %@의 볼륨 %@ 위치를 알 수 있는 태스크가 Swarm에 남아 있지 않습니다.
+            %@의 볼륨 %@ 위치를 알 수 있는 태스크가 스웜에 남아 있지 않습니다.
         Add a constraint for the node with the data.
             데이터가 있는 노드의 제약 조건을 추가하세요.
         Any update reruns job %@, even a label change.

@@ -25,6 +25,6 @@ extension KoreanTexts {
         resumed the demo interrupted at %@; quit with :q to start over next time
             %@에 시작한 데모를 이어서 실행합니다. :q로 끝내면 다음에는 새로 시작합니다
         resumed the cluster saved at %@; use skep --state DIR to start a new one
-            %@에 시작한 클러스터를 이어서 실행합니다. 새로 시작하려면 skep --state 폴더
+            %@에 시작한 클러스터를 이어서 실행합니다. 새로 시작하려면 skep --state 디렉터리
         """#
 }

@@ -127,7 +127,7 @@ extension KoreanTexts {
         simulated
             시뮬레이션
         Swarm cannot hold the update of a global service, so no task gets %@ before the last step.
-            Swarm은 글로벌 서비스의 업데이트를 멈춰 둘 수 없으므로 마지막 단계 전에는 %@ 이미지를 받는 태스크가 없습니다.
+            스웜은 글로벌 서비스의 업데이트를 멈춰 둘 수 없으므로 마지막 단계 전에는 %@ 이미지를 받는 태스크가 없습니다.
         The step %@ is a number of replicas, and updates all of them. For a percentage, add a percent symbol.
             단계 값 %@: 레플리카 수로 해석되어 모든 레플리카가 업데이트됩니다. 비율이라면 퍼센트 기호를 붙이세요.
         %@; the release has spread to %@ tasks instead of %@
@@ -147,7 +147,7 @@ extension KoreanTexts {
         Another client ended the canary of %@ without a promotion.
             다른 클라이언트가 승격 없이 %@의 카나리를 끝냈습니다.
         %@: updated only at the last step, because Swarm cannot hold the update of a global service
-            %@: Swarm은 글로벌 서비스의 업데이트를 멈춰 둘 수 없으므로 마지막 단계에서만 업데이트됩니다
+            %@: 스웜은 글로벌 서비스의 업데이트를 멈춰 둘 수 없으므로 마지막 단계에서만 업데이트됩니다
         %@: changed only at the last step of the canary
             %@: 카나리의 마지막 단계에서만 변경됩니다
         usage: rollout [history|undo|promote|abort] SERVICE|STACK

@@ -37,7 +37,7 @@ extension KoreanTexts {
         Show the merged logs of all affected services, from the first failure
             영향을 받은 모든 서비스의 로그를 첫 실패부터 합쳐서 보기
         The specs show no broken step. Test the connections
-            스펙에는 끊긴 단계가 없습니다. 연결을 테스트하세요
+            정의에는 끊긴 단계가 없습니다. 연결을 테스트하세요
         Traefik (%@) shares no network with it
             Traefik(%@)과 함께 쓰는 네트워크가 없습니다
         Traefik cannot detect its port, and no label sets one
@@ -55,7 +55,7 @@ extension KoreanTexts {
         a longer start period has not helped; see the health check output below
             시작 기간을 늘려도 소용없었습니다. 아래의 헬스 체크 출력을 확인하세요
         a restart has not helped, so read Docker's log on %@
-            재시작해도 소용없었습니다. %@에서 Docker 로그를 확인하세요
+            재시작해도 소용없었습니다. %@에서 도커 로그를 확인하세요
         attach both services to one overlay network
             두 서비스를 같은 오버레이 네트워크에 연결하세요
         attach it to a network of the other service
@@ -65,7 +65,7 @@ extension KoreanTexts {
         it likely uses %@ (%@), but they share no network
             %@(%@) 서비스를 쓰는 것으로 보이지만 함께 쓰는 네트워크가 없습니다
         its Traefik labels are container labels, which the Swarm provider does not read
-            Traefik 레이블이 컨테이너 레이블이라서 Swarm 프로바이더가 읽지 않습니다
+            Traefik 레이블이 컨테이너 레이블이라서 스웜 프로바이더가 읽지 않습니다
         its Traefik route does not work
             Traefik 경로가 동작하지 않습니다
         move the labels under deploy in the stack file, or add them with --label-add

@@ -119,7 +119,7 @@ extension KoreanTexts {
         is rolling back with a temporary update config
             임시 업데이트 설정으로 롤백 중
         is updating with Swarm's automatic rollback disabled
-            Swarm의 자동 롤백이 꺼진 채 업데이트 중
+            스웜의 자동 롤백이 꺼진 채 업데이트 중
         maintenance is in progress
             유지보수 진행 중
         maintenance was interrupted
@@ -147,7 +147,7 @@ extension KoreanTexts {
         pin the service to the nodes that have its data
             데이터가 있는 노드에 서비스를 고정합니다
         check the machine and its connection to the managers
-            머신과 매니저 연결을 확인합니다
+            컴퓨터와 매니저 연결을 확인합니다
         stale entry %@
             이전 항목 %@
         is pinned to %@ by a volume move that is in progress or was interrupted
@@ -175,13 +175,13 @@ extension KoreanTexts {
         runs on %@ without its data, which is in volume %@ on %@
             데이터 없이 %1$@에서 실행 중입니다. 데이터는 %3$@의 볼륨 %2$@에 있습니다
         %@ reads the swarm through the Docker socket, and stops seeing changes on %@, which will be a worker. Keep it on a manager.
-            %@{은} Docker 소켓으로 스웜을 읽으므로, 워커가 될 %@에서는 변경 사항을 볼 수 없습니다. 매니저에서 실행하세요.
+            %@{은} 도커 소켓으로 스웜을 읽으므로, 워커가 될 %@에서는 변경 사항을 볼 수 없습니다. 매니저에서 실행하세요.
         %@ mounts the Docker socket on %@, which will be a worker. If it reads the swarm, keep it on a manager.
-            %@{은} 워커가 될 %@의 Docker 소켓을 마운트합니다. 스웜을 읽는 서비스라면 매니저에서 실행하세요.
+            %@{은} 워커가 될 %@의 도커 소켓을 마운트합니다. 스웜을 읽는 서비스라면 매니저에서 실행하세요.
         mounts the Docker socket on %@, which is not a manager
-            매니저가 아닌 %@의 Docker 소켓을 마운트합니다
+            매니저가 아닌 %@의 도커 소켓을 마운트합니다
         cannot read the swarm through the Docker socket, because %@ is not a manager
-            %@{이} 매니저가 아니므로 Docker 소켓으로 스웜을 읽을 수 없습니다
+            %@{이} 매니저가 아니므로 도커 소켓으로 스웜을 읽을 수 없습니다
         needs a manager
             매니저 필요
         safe drain is in progress
@@ -213,7 +213,7 @@ extension KoreanTexts {
         publishes port %@, the default port of %@
             %2$@의 기본 포트인 %1$@ 포트를 게시함
         on every node, the routing mesh sends new connections to this service instead
-            모든 노드에서 라우팅 메시가 새 연결을 이 서비스로 보냅니다
+            모든 노드에서 인그레스 네트워크가 새 연결을 이 서비스로 보냅니다
         the subnet of network %@ overlaps network %@
             네트워크 %@의 서브넷이 %@ 네트워크와 겹칩니다
         Open the dialog of the fix, or the details if skep cannot send a fix
@@ -225,6 +225,6 @@ extension KoreanTexts {
         skep cannot send a fix for this problem
             skep이 이 문제의 해결 명령을 보낼 수 없습니다
         Swarm has not allocated network %@
-            Swarm이 네트워크 %@을(를) 할당하지 못했습니다
+            스웜이 네트워크 %@을(를) 할당하지 못했습니다
         """#
 }

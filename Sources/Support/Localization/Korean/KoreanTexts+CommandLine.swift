@@ -71,7 +71,7 @@ extension KoreanTexts {
         run a docker command on this cluster; supports $(…), pipes and > FILE
             이 클러스터에 docker 명령 실행, $(…), 파이프, > FILE 사용 가능
         change the working directory for file paths
-            이제부터 파일 경로가 시작되는 폴더
+            이제부터 파일 경로가 시작되는 디렉터리
         press ^c to stop
             ^c로 끝내기
         press left or right to see more columns

@@ -47,7 +47,7 @@ extension KoreanTexts {
         READ-ONLY: %@
             읽기 전용: %@
         rollout of %@
-            롤아웃 · %@
+            롤링 업데이트 · %@
         logs of %@
             로그 · %@
         waiting for the cluster …

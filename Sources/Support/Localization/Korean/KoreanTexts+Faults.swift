@@ -39,21 +39,21 @@ extension KoreanTexts {
         Restore
             복구
         The machine loses power. Its engine and containers stop immediately.
-            머신 전원이 꺼져 엔진과 컨테이너가 즉시 사라집니다.
+            컴퓨터 전원이 꺼져 엔진과 컨테이너가 즉시 사라집니다.
         The machines lose power. Their engines and containers stop immediately.
-            머신들의 전원이 꺼져 엔진과 컨테이너가 즉시 사라집니다.
+            컴퓨터들의 전원이 꺼져 엔진과 컨테이너가 즉시 사라집니다.
         %@ is running there.
             그곳에서 %@{이} 실행 중입니다.
         %@ are running there.
             그곳에서 %@{이} 실행 중입니다.
         The machine boots and starts its engine, with no containers running.
-            머신이 켜지고, 엔진이 컨테이너 없이 시작됩니다.
+            컴퓨터가 켜지고, 엔진이 컨테이너 없이 시작됩니다.
         The machines boot and start their engines, with no containers running.
-            머신들이 켜지고, 엔진이 컨테이너 없이 시작됩니다.
+            컴퓨터들이 켜지고, 엔진이 컨테이너 없이 시작됩니다.
         The machine is disconnected from all others. Its containers keep running.
-            다른 모든 머신과 끊어지지만 컨테이너는 계속 실행됩니다.
+            다른 모든 컴퓨터와 끊어지지만 컨테이너는 계속 실행됩니다.
         The machines are disconnected from all others. Their containers keep running.
-            다른 모든 머신과 끊어지지만 컨테이너는 계속 실행됩니다.
+            다른 모든 컴퓨터와 끊어지지만 컨테이너는 계속 실행됩니다.
         The faults on these links are removed.
             이 링크의 장애를 해제합니다.
         %@: restored (was %@)
@@ -77,7 +77,7 @@ extension KoreanTexts {
         There is no docker equivalent. This is like pulling the power cable.
             해당하는 docker 명령은 없습니다. 전원 플러그를 뽑는 것과 같습니다.
         inject a simulated machine or link fault; run fault alone for usage
-            시뮬레이션 머신과 링크의 장애, fault만 입력하면 사용법
+            시뮬레이션 컴퓨터와 링크의 장애, fault만 입력하면 사용법
         restore all links, an isolated node, or the links between A and B
             모든 링크, 한 노드의 링크, 또는 양쪽 사이의 링크 복구
         cut
@@ -105,7 +105,7 @@ extension KoreanTexts {
         invalid loss rate %@; use 0% to 100%
             %@{은} 비율이 아닙니다. 0%에서 100%까지 입력하세요
         This cluster does not report zones.
-            이 클러스터는 머신의 위치를 알려 주지 않습니다.
+            이 클러스터는 컴퓨터의 위치를 알려 주지 않습니다.
         Zones (%@)
             존 (%@)
         (none)
@@ -119,7 +119,7 @@ extension KoreanTexts {
         Faults (%@)
             장애 (%@)
         isolated from all other nodes
-            격리: 다른 모든 머신과 끊어짐
+            격리: 다른 모든 컴퓨터와 끊어짐
         Unreachable from the leader (%@)
             리더와 연결되지 않는 곳 (%@)
         , %@ lost
@@ -131,11 +131,11 @@ extension KoreanTexts {
         Faults on %@
             정상이 아닙니다: %@
         All machines can reach each other
-            모든 머신이 서로 통신합니다
+            모든 컴퓨터가 서로 통신합니다
         Fix: press h to restore all links
             해결: h로 모든 링크 복구
         Containers keep running on both sides, even if Swarm replaces them.
-            Swarm이 교체하더라도 양쪽의 컨테이너는 계속 실행됩니다.
+            스웜이 교체하더라도 양쪽의 컨테이너는 계속 실행됩니다.
         Old tasks that were already replaced are then stopped.
             그사이 대체 태스크가 생겨 남는 태스크는 중지됩니다.
         Break the overlay networks of %@

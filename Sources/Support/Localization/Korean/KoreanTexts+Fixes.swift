@@ -23,7 +23,7 @@ extension KoreanTexts {
         If %@ is permanently lost, remove it
             %@ 노드를 영구히 잃었다면 삭제하세요
         Swarm does not retry scheduling this job; force an update to run it
-            Swarm은 노드를 다시 찾지 않습니다. 강제 업데이트해야 작업이 실행됩니다
+            스웜은 노드를 다시 찾지 않습니다. 강제 업데이트해야 작업이 실행됩니다
         Swarm no longer schedules this task because the service has changed; force an update
             그 뒤 서비스가 변경되어 스웜이 배치하지 않습니다. 강제 업데이트가 필요합니다
         To keep the data, first run
@@ -51,9 +51,9 @@ extension KoreanTexts {
         change its restart policy
             재시작 정책을 바꾸세요
         check the load, free memory and network of %@, and read its Docker log
-            %@의 부하, 여유 메모리, 네트워크를 점검하고 Docker 로그를 확인하세요
+            %@의 부하, 여유 메모리, 네트워크를 점검하고 도커 로그를 확인하세요
         check the task's health check with skep why %@, and Docker's log on %@
-            skep why %@ 명령으로 태스크의 헬스 체크를, %@에서 Docker 로그를 확인하세요
+            skep why %@ 명령으로 태스크의 헬스 체크를, %@에서 도커 로그를 확인하세요
         check which of these nodes has the data that you need, and add a constraint for it
             필요한 데이터가 있는 노드를 확인하고 그 노드의 제약 조건을 추가하세요
         compare the two copies, and keep the data on %@
@@ -73,7 +73,7 @@ extension KoreanTexts {
         find the cause in the logs
             로그에서 원인을 찾으세요
         find the reason, such as a subnet that overlaps another network, in Docker's log on the leader
-            리더의 Docker 로그에서 원인(다른 네트워크와 겹치는 서브넷 등)을 찾으세요
+            리더의 도커 로그에서 원인(다른 네트워크와 겹치는 서브넷 등)을 찾으세요
         finish it
             완료하세요
         finish the restore
@@ -119,7 +119,7 @@ extension KoreanTexts {
         label one of %@
             %@ 중 하나에 레이블을 붙이세요
         look for a slow pull or a hanging mount in Docker's log on %@
-            %@의 Docker 로그에서 느린 풀이나 멈춘 마운트를 찾으세요
+            %@의 도커 로그에서 느린 풀이나 멈춘 마운트를 찾으세요
         lower the reservations
             예약량을 줄이세요
         make it wait for its node
@@ -127,7 +127,7 @@ extension KoreanTexts {
         make room for one more task
             태스크 하나가 더 들어갈 여유를 만드세요
         on the node, enable IPVS and forwarding, and then restart Docker
-            노드에서 IPVS와 포워딩을 켠 뒤 Docker를 재시작하세요
+            노드에서 IPVS와 포워딩을 켠 뒤 도커를 재시작하세요
         pin a version or digest
             버전이나 다이제스트를 지정하세요
         raise --replicas-max-per-node
@@ -135,11 +135,11 @@ extension KoreanTexts {
         raise max replicas per node
             노드당 최대 레플리카를 늘리세요
         read Docker's log on %@
-            %@에서 Docker 로그를 확인하세요
+            %@에서 도커 로그를 확인하세요
         read Docker's log on the leader
-            리더에서 Docker 로그를 확인하세요
+            리더에서 도커 로그를 확인하세요
         skep does not recognize this error; read Docker's log on %@
-            skep이 알지 못하는 오류입니다. %@에서 Docker 로그를 확인하세요
+            skep이 알지 못하는 오류입니다. %@에서 도커 로그를 확인하세요
         recreate network %@ with another subnet
             %@ 네트워크를 다른 서브넷으로 다시 만드세요
         reduce memory usage, or raise the limit
@@ -199,7 +199,7 @@ extension KoreanTexts {
         run it on a manager
             매니저에서 실행하세요
         scale down, or use the routing mesh
-            레플리카를 줄이거나 라우팅 메시를 사용하세요
+            레플리카를 줄이거나 인그레스 네트워크를 사용하세요
         see the details
             자세한 내용을 확인하세요
         see the health check output below; if the task starts slowly, give it more time
@@ -233,7 +233,7 @@ extension KoreanTexts {
         undo it
             되돌리세요
         upgrade Docker to 29.2.1 or later
-            Docker를 29.2.1 이상으로 업그레이드하세요
+            도커를 29.2.1 이상으로 업그레이드하세요
         use an image for the nodes' platform
             노드의 플랫폼에 맞는 이미지를 사용하세요
         use three managers

@@ -251,7 +251,7 @@ extension KoreanTexts {
         stops and needs your decision: %@
             멈추고 확인을 요청합니다: %@
         %@: Swarm no longer retries %@ until you force an update
-            %@: 강제 업데이트 전까지 Swarm이 %@{을} 다시 시도하지 않습니다
+            %@: 강제 업데이트 전까지 스웜이 %@{을} 다시 시도하지 않습니다
         %@ pending task
             대기 태스크 %@개
         The full result is unknown because the change is too large to simulate

@@ -13,7 +13,7 @@ extension KoreanTexts {
         Save an incident report as Markdown
             장애 보고서를 Markdown으로 저장
         save the timeline, spec changes, causes and logs as Markdown; report! overwrites a file
-            타임라인, 스펙 변경, 원인, 로그를 Markdown으로 저장. report!는 파일을 덮어씁니다
+            타임라인, 정의 변경, 원인, 로그를 Markdown으로 저장. report!는 파일을 덮어씁니다
         collecting the logs for the report …
             보고서에 넣을 로그를 모으는 중 …
         List the releases, and roll back to one
@@ -39,7 +39,7 @@ extension KoreanTexts {
         To roll back all of stack %@, press J.
             스택 %@ 전체를 롤백하려면 J를 누르세요.
         The specs of this deployment were not stored.
-            이 배포의 스펙은 저장되지 않았습니다.
+            이 배포의 정의는 저장되지 않았습니다.
         %@ is removed
             %@ 삭제
         %@ is created

@@ -75,7 +75,7 @@ extension KoreanTexts {
         describe
             상세
         rollout
-            롤아웃
+            롤링 업데이트
         logs
             로그
         the cluster is unreachable: %@

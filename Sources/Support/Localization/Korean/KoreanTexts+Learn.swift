@@ -191,13 +191,13 @@ extension KoreanTexts {
         must mount %@
             %@{을} 마운트해야 함
         uses secret %@
-            시크릿 %@ 사용 중
+            비밀 값 %@ 사용 중
         must use secret %@
-            시크릿 %@{을} 사용해야 함
+            비밀 값 %@{을} 사용해야 함
         uses config %@
-            컨피그 %@ 사용 중
+            컨피그 객체 %@ 사용 중
         must use config %@
-            컨피그 %@{을} 사용해야 함
+            컨피그 객체 %@{을} 사용해야 함
         has the variable %@
             환경 변수 %@ 있음
         must have the variable %@
@@ -351,17 +351,17 @@ extension KoreanTexts {
         %@ of %@ networks match (%@)
             네트워크 %2$@개 중 %1$@개 일치 (%3$@)
         secret %@
-            시크릿 %@
+            비밀 값 %@
         the number of secrets is %@
-            시크릿 수 %@
+            비밀 값 수 %@
         %@ of %@ secrets match (%@)
-            시크릿 %2$@개 중 %1$@개 일치 (%3$@)
+            비밀 값 %2$@개 중 %1$@개 일치 (%3$@)
         config %@
-            컨피그 %@
+            컨피그 객체 %@
         the number of configs is %@
-            컨피그 수 %@
+            컨피그 객체 수 %@
         %@ of %@ configs match (%@)
-            컨피그 %2$@개 중 %1$@개 일치 (%3$@)
+            컨피그 객체 %2$@개 중 %1$@개 일치 (%3$@)
         volume %@
             볼륨 %@
         the number of volumes is %@

@@ -35,7 +35,7 @@ extension KoreanTexts {
         The remaining nodes are not processed. The current node returns to service, unless it may be restarting.
             남은 노드는 처리하지 않습니다. 현재 노드는 재시작 중일 수 있는 경우가 아니면 다시 활성화됩니다.
         The specs and the node are restored. Tasks that have moved stay where they are.
-            스펙과 노드를 복원합니다. 이미 옮긴 태스크는 그대로 둡니다.
+            정의와 노드를 복원합니다. 이미 옮긴 태스크는 그대로 둡니다.
         The service starts on the node that has its complete data.
             서비스가 완전한 데이터를 가진 노드에서 시작됩니다.
         The update is rolled back to the last good release.
@@ -147,7 +147,7 @@ extension KoreanTexts {
         skep drains the node, runs the command on this machine, and returns the node to service.
             노드를 드레인하고, 이 컴퓨터에서 명령을 실행한 뒤, 노드를 다시 활성화합니다.
         skep drains the node, reboots the simulated machine, and returns the node to service.
-            노드를 드레인하고, 시뮬레이션 머신을 재부팅한 뒤, 노드를 다시 활성화합니다.
+            노드를 드레인하고, 시뮬레이션 컴퓨터를 재부팅한 뒤, 노드를 다시 활성화합니다.
         skep drains the node, and waits until you confirm that your work on it is done.
             노드를 드레인하고, 작업이 끝났다고 확인할 때까지 기다립니다.
         skep waits until %@ is ready, returns it to service, and continues with the next node.
@@ -237,7 +237,7 @@ extension KoreanTexts {
         move
             이동
         save the swarm's services, networks, configs and settings; backup! overwrites a file
-            스웜의 서비스, 네트워크, 컨피그, 설정 저장. backup!은 파일을 덮어씁니다
+            스웜의 서비스, 네트워크, 컨피그 객체, 설정 저장. backup!은 파일을 덮어씁니다
         Back up the swarm
             스웜 백업
         preview a backup's missing objects, then create them

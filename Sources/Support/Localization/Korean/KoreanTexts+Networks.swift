@@ -33,7 +33,7 @@ extension KoreanTexts {
         VXLAN
             =
         Routing mesh
-            라우팅 메시
+            인그레스 네트워크
         Driver options
             드라이버 옵션
         Services (%@)
@@ -99,7 +99,7 @@ extension KoreanTexts {
         Hops
             홉
         routing mesh: a port on any node, then round-robin to tasks
-            라우팅 메시: 모든 노드의 포트로 받아 태스크에 차례로 분배
+            인그레스 네트워크: 모든 노드의 포트로 받아 태스크에 차례로 분배
         host mode: a node's port, directly to its local task
             host 모드: 노드가 자기 태스크용으로 공개한 포트
         virtual IP on %@, then round-robin to tasks
@@ -135,7 +135,7 @@ extension KoreanTexts {
         the engines do not share their records, usually because port 7946 is blocked
             엔진이 레코드를 공유하지 않습니다. 보통 7946 포트가 막힌 경우입니다
         allow TCP and UDP port 7946 between the nodes. If the port is open, drain %@ and restart its Docker.
-            노드 사이에 TCP와 UDP 7946 포트를 허용하세요. 이미 열려 있으면 %@ 노드를 드레인하고 Docker를 재시작하세요.
+            노드 사이에 TCP와 UDP 7946 포트를 허용하세요. 이미 열려 있으면 %@ 노드를 드레인하고 도커를 재시작하세요.
         IP protocol 50 (ESP) or UDP 4789 is blocked between %@ and %@
             %@{과} %@ 사이에 IP 프로토콜 50(ESP) 또는 UDP 4789가 막혀 있습니다
         names resolve, but no packet passes between the tasks
@@ -165,7 +165,7 @@ extension KoreanTexts {
         some requests go to addresses that no task has
             일부 요청이 태스크가 없는 주소로 갑니다
         check port 7946. If the records stay, drain the node that has them and restart its Docker.
-            7946 포트를 확인하세요. 레코드가 계속 남으면 해당 노드를 드레인하고 Docker를 재시작하세요.
+            7946 포트를 확인하세요. 레코드가 계속 남으면 해당 노드를 드레인하고 도커를 재시작하세요.
         overlay network
             오버레이 네트워크
         affected tasks: %@

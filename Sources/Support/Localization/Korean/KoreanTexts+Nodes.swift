@@ -61,7 +61,7 @@ extension KoreanTexts {
         node %@ already exists
             노드 %@{이} 이미 있습니다
         A simulated machine with 4 cores and 8 GiB joins as a %@.
-            4코어 8GiB 시뮬레이션 머신이 %@{으로} 참가합니다.
+            4코어 8GiB 시뮬레이션 컴퓨터가 %@{으로} 참가합니다.
         The node is in zone %@.
             존 %@에 배치됩니다.
         The node is the first in zone %@.
@@ -77,7 +77,7 @@ extension KoreanTexts {
         demote a node to worker
             워커로 강등
         add a simulated node to the swarm
-            새 시뮬레이션 머신 참가
+            새 시뮬레이션 컴퓨터 참가
         usage: join worker|manager [NAME [ZONE]]
             사용법: join worker|manager [NAME [ZONE]]
         Engine labels

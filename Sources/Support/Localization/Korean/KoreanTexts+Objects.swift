@@ -29,7 +29,7 @@ extension KoreanTexts {
         in use by %@
             %@에서 사용 중입니다
         this is the ingress network, which published ports need for the routing mesh
-            공개된 포트에 필요한 라우팅 메시입니다
+            공개된 포트에 필요한 인그레스 네트워크입니다
         the volume's data is permanently deleted
             저장된 데이터가 영구히 삭제됩니다
         No service uses it.
@@ -55,7 +55,7 @@ extension KoreanTexts {
         %@ %@ already exists
             %@ %@{이} 이미 있습니다
         create a config or secret from a file, or an overlay network
-            파일로 컨피그나 시크릿 생성, 또는 오버레이 네트워크 생성
+            파일로 컨피그 객체나 비밀 값 생성, 또는 오버레이 네트워크 생성
         usage: create config NAME FILE, create secret NAME FILE, create network NAME
             사용법: create config NAME FILE, create secret NAME FILE, create network NAME
         Create %@ %@
@@ -109,7 +109,7 @@ extension KoreanTexts {
         a rollback of %@ to an earlier release needs it
             %@의 이전 릴리스로 롤백할 때 필요합니다
         a secret cannot be read back, so keep a copy of its value
-            시크릿은 다시 읽을 수 없으므로 값을 따로 보관하세요
+            비밀 값은 다시 읽을 수 없으므로 값을 따로 보관하세요
         rollbacks
             롤백
         """#

@@ -33,7 +33,7 @@ extension KoreanTexts {
         %@ was killed: its node ran out of memory
             %@{이} 강제 종료되었습니다. 노드에 메모리가 없었습니다
         %@ was stopped: its health check failed
-            상태 검사에 실패해 %@{이} 중지되었습니다
+            헬스 체크에 실패해 %@{이} 중지되었습니다
         %@ exited with code %@
             %@{이} 종료 코드 %@{으로} 죽었습니다
         %@ exited with code %@ after %@
@@ -73,7 +73,7 @@ extension KoreanTexts {
         command not found
             명령을 찾을 수 없습니다
         the process exited with -1, or its machine stopped
-            -1로 끝났거나 실행 중에 머신이 멈췄습니다
+            -1로 끝났거나 실행 중에 컴퓨터가 멈췄습니다
         Termination
             종료
         Startup
@@ -95,7 +95,7 @@ extension KoreanTexts {
         Replacement
             그다음
         Health check
-            상태 검사
+            헬스 체크
         %@, failed %@ times in a row
             %@, 연속 %@회 실패
         exit code %@

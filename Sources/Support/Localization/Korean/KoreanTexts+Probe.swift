@@ -45,7 +45,7 @@ extension KoreanTexts {
         find the cause with skep why SERVICE
             skep why SERVICE로 원인을 확인하세요
         send GET requests and plot the failures on the rollout screen; PORT is for simulated clusters
-            GET 요청을 보내고 실패를 롤아웃 화면에 표시, PORT는 시뮬레이션 클러스터용
+            GET 요청을 보내고 실패를 롤링 업데이트 화면에 표시, PORT는 시뮬레이션 클러스터용
         a recording cannot be probed
             녹화에는 프로브를 실행할 수 없습니다
         Start or stop a probe that measures lost requests

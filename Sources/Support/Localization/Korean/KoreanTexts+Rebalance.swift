@@ -17,11 +17,11 @@ extension KoreanTexts {
         skipping %@: %@
             %@{은} 그대로 둠: %@
         the tasks are already balanced
-            이동할 것이 없습니다: Swarm이 새로 배치해도 이와 같습니다
+            이동할 것이 없습니다: 스웜이 새로 배치해도 이와 같습니다
         Tasks move one at a time. Each replacement starts before the old task stops.
             하나씩 차례로, 대체 태스크가 실행된 뒤 기존 태스크를 중지합니다.
         The tasks are already balanced
-            이동할 것 없음: Swarm이 새로 배치해도 이와 같습니다
+            이동할 것 없음: 스웜이 새로 배치해도 이와 같습니다
         No tasks can move
             이동할 수 있는 것이 없습니다
         Balancing requires moving 1 task
@@ -73,6 +73,6 @@ extension KoreanTexts {
         %@: each task stops before its replacement starts
             %@: 각 태스크를 중지한 뒤 대체 태스크를 시작합니다
         Swarm does not rebalance automatically. For each move, skep pauses the source node and adds a temporary constraint until one task is replaced. Slot numbers do not change.
-            Swarm은 스스로 리밸런스하지 않습니다. skep은 이동할 때마다 원본 노드를 일시 중지하고 태스크 하나가 교체될 때까지 임시 제약 조건을 추가합니다. 슬롯 번호는 바뀌지 않습니다.
+            스웜은 스스로 리밸런스하지 않습니다. skep은 이동할 때마다 원본 노드를 일시 중지하고 태스크 하나가 교체될 때까지 임시 제약 조건을 추가합니다. 슬롯 번호는 바뀌지 않습니다.
         """#
 }

@@ -15,7 +15,7 @@ extension KoreanTexts {
         needs a forced update (r)
             강제 업데이트(r)로만 배치됨
         jobs have no rollout; showing the tasks instead
-            작업(job)에는 롤아웃이 없어 태스크를 보여 줍니다
+            작업(job)에는 롤링 업데이트가 없어 태스크를 보여 줍니다
         , batch %@/%@
             , 묶음 %@/%@
         all slots are updated, but Swarm waits for a lost task; a new update ends the wait
@@ -141,11 +141,11 @@ extension KoreanTexts {
         Skipped because it did not succeed: %@
             성공하지 못해 건너뜀: %@
         Swarm finishes the tasks in progress and replaces one more. Then it waits.
-            Swarm은 진행 중인 태스크를 마치고 하나를 더 교체한 뒤 대기합니다.
+            스웜은 진행 중인 태스크를 마치고 하나를 더 교체한 뒤 대기합니다.
         Swarm's automatic rollback is off until this update ends. skep rolls back instead, but only while a console, skep wait or skep rollout resume is running.
-            이 업데이트가 끝날 때까지 Swarm의 자동 롤백이 꺼집니다. 콘솔, skep wait 또는 skep rollout resume이 실행 중일 때만 skep이 대신 롤백합니다.
+            이 업데이트가 끝날 때까지 스웜의 자동 롤백이 꺼집니다. 콘솔, skep wait 또는 skep rollout resume이 실행 중일 때만 skep이 대신 롤백합니다.
         That spec contains a temporary change by skep.
-            그 스펙에는 skep의 임시 변경이 들어 있습니다.
+            그 정의에는 skep의 임시 변경이 들어 있습니다.
         The update continues: %@
             업데이트를 계속합니다: %@
         This is not the previous good release. The command rollback %@ returns to %@.
@@ -155,7 +155,7 @@ extension KoreanTexts {
         a rollback cannot be paused
             롤백은 일시 중지할 수 없습니다
         the service already has the spec of release %@
-            이미 릴리스 %@의 스펙입니다
+            이미 릴리스 %@의 정의입니다
         the service has no earlier good release; to choose release %@ anyway, run skep rollout undo %@ --to %@
             이전 정상 릴리스가 없습니다. 그래도 릴리스 %@{을} 선택하려면 skep rollout undo %@ --to %@ 명령을 실행하세요
         the service has no earlier release to roll back to
@@ -195,7 +195,7 @@ extension KoreanTexts {
         The last step of the canary changes the replica count to %@.
             카나리의 마지막 단계에서 레플리카 수가 %@개로 바뀝니다.
         The update stays paused, but Swarm replaces one more task.
-            업데이트는 일시 중지 상태로 남지만 Swarm이 태스크를 하나 더 교체합니다.
+            업데이트는 일시 중지 상태로 남지만 스웜이 태스크를 하나 더 교체합니다.
         Pause the update
             업데이트 일시 중지
         Roll back to the previous good release
@@ -209,9 +209,9 @@ extension KoreanTexts {
         roll back to the previous good release, or to the release with that number
             이전 정상 릴리스 또는 지정한 번호의 릴리스로 롤백
         Show the rollout of all services by slot
-            모든 서비스의 롤아웃을 슬롯별로 보기
+            모든 서비스의 롤링 업데이트를 슬롯별로 보기
         stack rollout
-            스택 롤아웃
+            스택 롤링 업데이트
         TIMELINE
             타임라인
         ✗ %@ on %@: %@
@@ -233,11 +233,11 @@ extension KoreanTexts {
         %@ has no digest, so a rollback cannot guarantee the old build.
             %@: 다이제스트가 없어 롤백해도 이전 빌드를 보장할 수 없습니다.
         A pause does not hold a global service. Swarm updates its task whenever a node changes, even for another stack. To stop the release, roll it back.
-            일시 중지로는 글로벌 서비스를 멈춰 둘 수 없습니다. 다른 스택 때문이라도 노드가 바뀌면 Swarm이 그 태스크를 업데이트합니다. 릴리스를 멈추려면 롤백하세요.
+            일시 중지로는 글로벌 서비스를 멈춰 둘 수 없습니다. 다른 스택 때문이라도 노드가 바뀌면 스웜이 그 태스크를 업데이트합니다. 릴리스를 멈추려면 롤백하세요.
         secret %@ no longer exists. Create it again first
-            시크릿 %@: 더 이상 없습니다. 먼저 다시 만드세요
+            비밀 값 %@: 더 이상 없습니다. 먼저 다시 만드세요
         config %@ no longer exists. Create it again first
-            컨피그 %@: 더 이상 없습니다. 먼저 다시 만드세요
+            컨피그 객체 %@: 더 이상 없습니다. 먼저 다시 만드세요
         network %@ no longer exists. Create it again first
             네트워크 %@: 더 이상 없습니다. 먼저 다시 만드세요
         %@. Free the port first

@@ -13,7 +13,7 @@ extension KoreanTexts {
         Client addresses
             클라이언트 주소
         How to reach it, according to the specs
-            스펙에 따른 접근 경로
+            정의에 따른 접근 경로
         Observed
             관찰한 내용
         Ports that accept no connections

@@ -41,7 +41,7 @@ extension KoreanTexts {
         the node is drained
             노드를 드레인했습니다
         canceled: services and node restored; moved tasks stay on their new nodes
-            중단됨: 스펙과 노드는 원래대로이고, 이동한 태스크는 그대로입니다
+            중단됨: 정의와 노드는 원래대로이고, 이동한 태스크는 그대로입니다
         the cluster moved to another point in time: start the operation again
             클러스터가 다른 시점으로 이동했습니다. 다시 시작하세요
         a safe drain of %@ was interrupted: run :drain --safe %@ to resume
@@ -77,7 +77,7 @@ extension KoreanTexts {
         its replacement was lost with its node
             새 태스크가 노드와 함께 유실되었습니다
         skep pauses the node and changes each service's spec temporarily.
-            skep이 노드를 일시 중지하고 각 서비스의 스펙을 임시로 변경합니다.
+            skep이 노드를 일시 중지하고 각 서비스의 정의를 임시로 변경합니다.
         %@: each task stops before its replacement starts, because %@
             %@: 각 태스크를 중지한 뒤 대체 태스크를 시작합니다. 이유: %@
         %@ will be down until its replacement starts, because %@
@@ -91,9 +91,9 @@ extension KoreanTexts {
         skep pauses the node, adds a temporary constraint to each service, and replaces %@ of its tasks at a time. Each replacement starts first, except for services that write data.
             skep이 노드를 일시 중지하고 각 서비스에 임시 제약 조건을 추가한 뒤 태스크를 한 번에 %@개씩 교체합니다. 데이터를 쓰는 서비스를 제외하면 대체 태스크를 먼저 시작합니다.
         %@: Swarm also replaced tasks on other nodes, probably because the registry credentials changed
-            %@: Swarm이 다른 노드의 태스크도 교체했습니다. 레지스트리 자격 증명이 바뀐 것으로 보입니다
+            %@: 스웜이 다른 노드의 태스크도 교체했습니다. 레지스트리 자격 증명이 바뀐 것으로 보입니다
         Swarm began to replace its tasks on other nodes, probably because its registry credentials changed
-            Swarm이 다른 노드의 태스크까지 교체하기 시작했습니다. 레지스트리 자격 증명이 바뀐 것으로 보입니다
+            스웜이 다른 노드의 태스크까지 교체하기 시작했습니다. 레지스트리 자격 증명이 바뀐 것으로 보입니다
         another skep operation has a marker on it; see skep operations
             다른 skep 작업의 임시 변경이 있습니다. skep operations를 확인하세요
         it changed after the rebalance was planned

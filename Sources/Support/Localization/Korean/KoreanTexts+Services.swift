@@ -3,7 +3,7 @@ extension KoreanTexts {
         Show the service's tasks
             서비스의 태스크
         Show the rollout by slot
-            슬롯별 롤아웃
+            슬롯별 롤링 업데이트
         Show the logs of all replicas in time order
             모든 레플리카의 로그, 시간순
         Scale
@@ -63,7 +63,7 @@ extension KoreanTexts {
         The job reruns from the start, once on each node.
             작업을 처음부터 다시 실행합니다: 노드마다 한 번씩.
         jobs have no rollout; press enter to show the tasks
-            작업(job)에는 롤아웃이 없습니다. enter로 태스크를 봅니다
+            작업(job)에는 롤링 업데이트가 없습니다. enter로 태스크를 봅니다
         Every task is replaced and rescheduled. The service's settings do not change.
             모든 태스크를 교체하고 다시 배치합니다. 다른 것은 바뀌지 않습니다.
         Roll back service %@
@@ -71,13 +71,13 @@ extension KoreanTexts {
         Roll back
             롤백
         no previous spec: the service was never updated, or was rolled back automatically
-            이전 스펙이 없습니다. 업데이트한 적이 없거나 자동으로 롤백되었습니다
+            이전 정의가 없습니다. 업데이트한 적이 없거나 자동으로 롤백되었습니다
         The previous spec is the same.
-            이전 스펙이 지금과 같습니다.
+            이전 정의가 지금과 같습니다.
         The service returns to the previous spec:
             롤백할 내용:
         Swarm keeps one previous spec, so a second rollback undoes this one.
-            이전 스펙은 하나만 보관하므로, 한 번 더 롤백하면 지금 스펙으로 돌아옵니다.
+            이전 정의는 하나만 보관하므로, 한 번 더 롤백하면 지금 정의로 돌아옵니다.
         Remove service %@
             서비스 %@ 제거
         %@ stops, and the task history is deleted.
@@ -87,7 +87,7 @@ extension KoreanTexts {
         the service belongs to stack %@, so the next deployment recreates it
             스택 %@에 속한 서비스라 다음 배포 때 다시 생성됩니다
         Networks, configs, secrets and volumes are kept.
-            네트워크, 컨피그, 시크릿, 볼륨은 남습니다.
+            네트워크, 컨피그 객체, 비밀 값, 볼륨은 남습니다.
         this cannot be undone
             되돌릴 수 없습니다
         this change resumes the paused update
@@ -157,9 +157,9 @@ extension KoreanTexts {
         no longer exists
             사라졌습니다
         matches the current service spec
-            현재 서비스 스펙
+            현재 서비스 정의
         from an older service spec
-            이전 서비스 스펙
+            이전 서비스 정의
         %@ service
             서비스 %@개
         the job's tasks keep failing and being replaced
@@ -189,7 +189,7 @@ extension KoreanTexts {
         no ready and active node satisfies the constraints
             제약 조건을 만족하는 ready, active 노드가 없습니다
         Swarm has not created a task on any eligible node
-            Swarm이 조건에 맞는 어느 노드에도 태스크를 만들지 않았습니다
+            스웜이 조건에 맞는 어느 노드에도 태스크를 만들지 않았습니다
         %@ is down, and the restart policy does not replace its task
             %@ 노드가 다운되었고, 재시작 정책이 그 태스크를 교체하지 않습니다
         the container is starting, or is not healthy yet if its image has a health check

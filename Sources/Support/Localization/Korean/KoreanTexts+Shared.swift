@@ -50,7 +50,7 @@ extension KoreanTexts {
         heal
             복구
         an update is in progress and will restart with the new spec
-            업데이트가 진행 중이라 새 스펙으로 처음부터 다시 시작합니다
+            업데이트가 진행 중이라 새 정의로 처음부터 다시 시작합니다
         Resume the update of service %@
             서비스 %@의 업데이트 재개
         Resume
@@ -174,7 +174,7 @@ extension KoreanTexts {
         Running
             실행
         Spec
-            스펙
+            정의
         service %@
             서비스 %@
         Swarm
@@ -264,9 +264,9 @@ extension KoreanTexts {
         %@ more service
             서비스 %@개
         %@ config
-            컨피그 %@개
+            컨피그 객체 %@개
         %@ secret
-            시크릿 %@개
+            비밀 값 %@개
         timer
             시계
         clock
@@ -274,9 +274,9 @@ extension KoreanTexts {
         branch
             분기
         a console for Docker Swarm and simulated clusters
-            Docker Swarm과 시뮬레이션 클러스터를 위한 콘솔
+            도커 스웜과 시뮬레이션 클러스터를 위한 콘솔
         You have no cluster on this machine yet. Choose how to start:
-            이 머신에는 아직 클러스터가 없습니다. 시작할 방법을 선택하세요.
+            이 컴퓨터에는 아직 클러스터가 없습니다. 시작할 방법을 선택하세요.
         The demo
             데모
         An empty cluster

@@ -5,9 +5,9 @@ extension KoreanTexts {
         the task's container is not running
             컨테이너가 실행 중이 아닙니다
         Edit the full spec
-            스펙 전체 편집
+            정의 전체 편집
         Update the spec of %@ %@
-            %@ %@의 스펙 변경
+            %@ %@의 정의 변경
         No changes were made.
             바뀐 것이 없습니다.
         the edited spec is not valid JSON: %@
@@ -25,7 +25,7 @@ extension KoreanTexts {
         The labels are unchanged.
             바뀐 레이블이 없습니다.
         edit the full spec in $EDITOR and review the diff before it is applied, or edit a file
-            $EDITOR로 스펙 전체를 편집하고 보내기 전에 변경 내용 표시, 또는 파일 편집
+            $EDITOR로 정의 전체를 편집하고 보내기 전에 변경 내용 표시, 또는 파일 편집
         usage: edit service NAME, edit node NAME
             사용법: edit service NAME, edit node NAME
         run a command in a task's container (default: a shell)

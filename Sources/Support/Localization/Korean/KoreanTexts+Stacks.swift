@@ -53,13 +53,13 @@ extension KoreanTexts {
         reading the files and querying the registries …
             파일을 읽고 레지스트리를 조회하는 중 …
         Docker would reject this deployment because configs and secrets are immutable.
-            도커는 이 배포를 거부합니다. 컨피그와 시크릿은 수정할 수 없습니다.
+            도커는 이 배포를 거부합니다. 컨피그 객체와 비밀 값은 수정할 수 없습니다.
         press v to plan with new versions instead: %@
             v를 누르면 새로 만들어 대체하도록 계획합니다: %@
         configs or secrets have changed
-            컨피그나 시크릿이 바뀌었습니다
+            컨피그 객체나 비밀 값이 바뀌었습니다
         no config or secret has changed
-            바뀐 컨피그나 시크릿이 없습니다
+            바뀐 컨피그 객체나 비밀 값이 없습니다
         Applied before the failure:
             그때까지 만든 것:
         press r to plan the remaining steps, or u to revert the applied steps
@@ -85,11 +85,11 @@ extension KoreanTexts {
         %@ %@ is unchanged
             %@ %@: 변경 없음
         %@ %@ keeps its old settings (%@), because Docker cannot update a network. To apply the new settings, remove the stack and deploy it again, or give the network a new name and an unused subnet in the file.
-            %@ %@: Docker는 네트워크를 업데이트할 수 없어 이전 설정(%@)이 유지됩니다. 새 설정을 적용하려면 스택을 제거한 뒤 다시 배포하거나, 파일에서 네트워크에 새 이름과 사용하지 않는 서브넷을 지정하세요.
+            %@ %@: 도커는 네트워크를 업데이트할 수 없어 이전 설정(%@)이 유지됩니다. 새 설정을 적용하려면 스택을 제거한 뒤 다시 배포하거나, 파일에서 네트워크에 새 이름과 사용하지 않는 서브넷을 지정하세요.
         %@ %@ keeps its old settings (%@), because Docker cannot update them. To apply the new settings, give it a new name in the file.
-            %@ %@: Docker가 업데이트할 수 없어 이전 설정(%@)이 유지됩니다. 새 설정을 적용하려면 파일에서 새 이름을 지정하세요.
+            %@ %@: 도커가 업데이트할 수 없어 이전 설정(%@)이 유지됩니다. 새 설정을 적용하려면 파일에서 새 이름을 지정하세요.
         volume %@ keeps its old settings (%@) on every node that already has it. To apply the new settings, give the volume a new name in the file. Docker does not copy data to the new volume.
-            볼륨 %@: 이미 이 볼륨이 있는 노드에서는 이전 설정(%@)이 유지됩니다. 새 설정을 적용하려면 파일에서 볼륨에 새 이름을 지정하세요. Docker는 새 볼륨으로 데이터를 복사하지 않습니다.
+            볼륨 %@: 이미 이 볼륨이 있는 노드에서는 이전 설정(%@)이 유지됩니다. 새 설정을 적용하려면 파일에서 볼륨에 새 이름을 지정하세요. 도커는 새 볼륨으로 데이터를 복사하지 않습니다.
         %@ %@ is kept although the file differs: %@
             %@ %@: 파일과 다르지만 그대로 둠: %@
         %@ %@ is kept; its contents cannot be compared
@@ -115,7 +115,7 @@ extension KoreanTexts {
         %@ is kept because it is used outside the stack by %@
             %@{은} 남습니다. 스택 밖의 %@에서 사용 중입니다
         stack %@ is deployed; Swarm now updates its tasks
-            스택 %@ 배포를 마쳤습니다. 이제 Swarm이 태스크를 업데이트합니다
+            스택 %@ 배포를 마쳤습니다. 이제 스웜이 태스크를 업데이트합니다
         %@ %@ is unchanged; its rollback status is cleared
             %@ %@: 변경 없음, 롤백 상태를 지웁니다
         Export stack %@
@@ -159,7 +159,7 @@ extension KoreanTexts {
         it may be a stopped server, so add the label %@=server or %@=one-shot
             중지된 서버일 수 있으므로 %@=server 또는 %@=one-shot 레이블을 추가하세요
         Swarm may have forgotten a newer good release of %@, because it no longer lists the tasks from before another client's release.
-            다른 클라이언트의 릴리스 이전 태스크가 더 이상 표시되지 않아, Swarm이 %@의 더 최근 정상 릴리스를 잊었을 수 있습니다.
+            다른 클라이언트의 릴리스 이전 태스크가 더 이상 표시되지 않아, 스웜이 %@의 더 최근 정상 릴리스를 잊었을 수 있습니다.
         Stack %@ returns to deployment %@ from %@:
             스택 %@을(를) 배포 %@(%@)(으)로 되돌립니다:
         Stack %@ returns to its last good state before deployment %@:
@@ -175,7 +175,7 @@ extension KoreanTexts {
         no earlier release of %@ is known to be good
             %@의 이전 릴리스 중 정상으로 확인된 것이 없습니다
         Swarm may have forgotten the last good release of %@
-            Swarm이 %@의 마지막 정상 릴리스를 잊었을 수 있습니다
+            스웜이 %@의 마지막 정상 릴리스를 잊었을 수 있습니다
         it has no earlier good deployment. Run skep rollout history %@, and choose one with --to.
             이전 정상 배포가 없습니다. skep rollout history %@ 명령을 실행한 뒤 --to로 선택하세요.
         partly stopped (%@)
@@ -193,7 +193,7 @@ extension KoreanTexts {
         Start: restore the counts of a stopped stack
             시작: 중지된 스택의 레플리카 수를 복원
         %@ %@ has changed, and Docker cannot update it. Use --renew to create %@ as its replacement.
-            %@ %@의 내용이 바뀌었지만 Docker는 이를 업데이트할 수 없습니다. --renew로 %@을(를) 만들어 교체하세요.
+            %@ %@의 내용이 바뀌었지만 도커는 이를 업데이트할 수 없습니다. --renew로 %@을(를) 만들어 교체하세요.
         Scale stack %@ to 0
             스택 %@을(를) 0으로 줄이기
         """#

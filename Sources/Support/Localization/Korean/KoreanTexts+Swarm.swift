@@ -19,9 +19,9 @@ extension KoreanTexts {
         Rotate the %@ join token
             %@ 참가 토큰 교체
         New nodes need the new token to join as a %@.
-            이제부터 %@{으로} 참가하는 머신에는 새 토큰이 필요합니다.
+            이제부터 %@{으로} 참가하는 컴퓨터에는 새 토큰이 필요합니다.
         Nodes that have already joined are not affected.
-            이미 참가한 머신에는 영향이 없습니다.
+            이미 참가한 컴퓨터에는 영향이 없습니다.
         Rotate the unlock key
             잠금 해제 키 교체
         Restarted managers need the new key. The old key stops working.
@@ -75,9 +75,9 @@ extension KoreanTexts {
         show zones and the links between them
             데이터 센터와 그 사이의 링크
         show the command and token for joining the swarm
-            머신이 참가할 때 쓰는 토큰
+            컴퓨터가 참가할 때 쓰는 토큰
         rotate a join token or the unlock key, or replace a config or secret in all services
-            새 참가 토큰이나 잠금 해제 키, 또는 모든 사용처의 컨피그나 시크릿 교체
+            새 참가 토큰이나 잠금 해제 키, 또는 모든 사용처의 컨피그 객체나 비밀 값 교체
         usage: rotate worker|manager|unlock-key
             사용법: rotate worker|manager|unlock-key
         enable or disable autolock (restarted managers need the unlock key)
@@ -89,7 +89,7 @@ extension KoreanTexts {
         unlock a restarted manager; omit NODE for a real engine
             재시작한 매니저 잠금 해제, 실제 엔진에서는 이름 생략
         make a node leave the swarm
-            머신을 스웜에서 이탈
+            컴퓨터를 스웜에서 이탈
         recover from lost quorum by making one manager the only manager
             다른 매니저를 완전히 잃었을 때 매니저 하나로 계속
         usage: rotate %@ NAME FILE [NEWNAME]
@@ -151,7 +151,7 @@ extension KoreanTexts {
         Anyone with this token can join as a %@. To revoke it, run :rotate %@.
             이 토큰이 있으면 누구나 %@{으로} 참가할 수 있습니다. :rotate %@{으로} 무효화합니다.
         To add a simulated node, run :join %@.
-            여기서는 :join %@{으로} 시뮬레이션 머신이 참가합니다.
+            여기서는 :join %@{으로} 시뮬레이션 컴퓨터가 참가합니다.
         No unlock key is set because autolock is disabled.
             잠금 해제 키가 없어 매니저가 잠겨 있지 않습니다.
         To enable autolock, run :lock on.
@@ -205,11 +205,11 @@ extension KoreanTexts {
         %@ are running and may have a quorum. Run skep recover on one of them.
             %@ 매니저가 실행 중이며 쿼럼이 있을 수 있습니다. 그중 하나에서 skep recover를 실행하세요.
         The swarm uses autolock, so Docker cannot force a new cluster.
-            스웜이 자동 잠금을 사용하므로 Docker가 새 클러스터를 강제로 만들 수 없습니다.
+            스웜이 자동 잠금을 사용하므로 도커가 새 클러스터를 강제로 만들 수 없습니다.
         A new cluster needs a manager that is running and unlocked.
             새 클러스터에는 실행 중이고 잠기지 않은 매니저가 필요합니다.
         Start Docker on %@. This loses nothing.
-            %@에서 Docker를 시작하세요. 잃는 것이 없습니다.
+            %@에서 도커를 시작하세요. 잃는 것이 없습니다.
         Run docker swarm unlock on %@. This loses nothing.
             %@에서 docker swarm unlock을 실행하세요. 잃는 것이 없습니다.
         Check that %@ can reach each other on their manager port (TCP 2377 by default).

@@ -15,9 +15,9 @@ extension KoreanTexts {
         network
             네트워크
         config
-            컨피그
+            컨피그 객체
         secret
-            시크릿
+            비밀 값
         volume
             볼륨
         image
@@ -31,9 +31,9 @@ extension KoreanTexts {
         networks
             네트워크
         configs
-            컨피그
+            컨피그 객체
         secrets
-            시크릿
+            비밀 값
         volumes
             볼륨
         images
@@ -217,9 +217,9 @@ extension KoreanTexts {
         NETWORKS
             네트워크
         CONFIGS
-            컨피그
+            컨피그 객체
         SECRETS
-            시크릿
+            비밀 값
         DRIVER
             드라이버
         SCOPE
@@ -275,9 +275,9 @@ extension KoreanTexts {
         no networks; create one with :create network NAME
             네트워크가 없습니다. :create network NAME으로 만듭니다
         no configs; create one with :create config NAME FILE
-            컨피그가 없습니다. :create config NAME FILE로 만듭니다
+            컨피그 객체가 없습니다. :create config NAME FILE로 만듭니다
         no secrets; create one with :create secret NAME FILE
-            시크릿이 없습니다. :create secret NAME FILE로 만듭니다
+            비밀 값이 없습니다. :create secret NAME FILE로 만듭니다
         no volumes; a volume is created when a service mounts it
             볼륨이 없습니다. 볼륨을 마운트하는 서비스가 만듭니다
         no service uses an image; deploy a stack with :deploy FILE NAME

@@ -37,7 +37,7 @@ extension KoreanTexts {
         the registry does not use TLS
             레지스트리가 TLS를 사용하지 않습니다
         enable TLS on the registry, or add it to insecure-registries in /etc/docker/daemon.json on %@ and reload Docker
-            레지스트리에 TLS를 켜거나, %@의 /etc/docker/daemon.json에서 insecure-registries에 추가하고 Docker를 다시 로드하세요
+            레지스트리에 TLS를 켜거나, %@의 /etc/docker/daemon.json에서 insecure-registries에 추가하고 도커를 다시 로드하세요
         the node cannot resolve the registry's host name
             노드가 레지스트리의 호스트 이름을 찾지 못합니다
         the node cannot reach the registry
@@ -47,9 +47,9 @@ extension KoreanTexts {
         check df -h and df -i on %@, and free disk space, for example with skep prune
             %@에서 df -h와 df -i를 확인하고 skep prune 등으로 디스크 공간을 확보하세요
         Docker cannot write to /var/lib/docker
-            Docker가 /var/lib/docker에 쓸 수 없습니다
+            도커가 /var/lib/docker에 쓸 수 없습니다
         if Docker on %@ is the snap package, replace it with Docker's own package; otherwise check dmesg for disk errors
-            %@의 Docker가 snap 패키지라면 Docker 공식 패키지로 바꾸세요. 아니라면 dmesg에서 디스크 오류를 확인하세요
+            %@의 도커가 snap 패키지라면 도커 공식 패키지로 바꾸세요. 아니라면 dmesg에서 디스크 오류를 확인하세요
         the source of a bind mount does not exist on the node
             바인드 마운트의 원본이 노드에 없습니다
         a mount has a relative path
@@ -79,7 +79,7 @@ extension KoreanTexts {
         check the server's name in driver_opts and the DNS settings of %@
             driver_opts의 서버 이름과 %@의 DNS 설정을 확인하세요
         Docker cannot set the owner or permissions of the files that it copies from the image into the volume
-            Docker가 이미지에서 볼륨으로 복사하는 파일의 소유자나 권한을 설정할 수 없습니다
+            도커가 이미지에서 볼륨으로 복사하는 파일의 소유자나 권한을 설정할 수 없습니다
         set nocopy: true on the volume mount, or export the NFS share with no_root_squash
             볼륨 마운트에 nocopy: true를 설정하거나 NFS 공유를 no_root_squash로 내보내세요
         a mount puts a directory onto a file, or a file onto a directory
@@ -129,9 +129,9 @@ extension KoreanTexts {
         remove unused networks on %@, or extend default-address-pools in its /etc/docker/daemon.json
             %@에서 쓰지 않는 네트워크를 제거하거나 /etc/docker/daemon.json의 default-address-pools를 늘리세요
         an iptables chain or module that Docker needs is missing on the node, often after a firewall reload
-            Docker에 필요한 iptables 체인이나 모듈이 노드에 없습니다. 방화벽을 다시 로드한 뒤에 자주 생깁니다
+            도커에 필요한 iptables 체인이나 모듈이 노드에 없습니다. 방화벽을 다시 로드한 뒤에 자주 생깁니다
         drain %@ and restart Docker on it, which recreates the chains
-            %@{을} 드레인하고 Docker를 다시 시작해 체인을 다시 만드세요
+            %@{을} 드레인하고 도커를 다시 시작해 체인을 다시 만드세요
         the command was not found in the image
             이미지에 명령이 없습니다
         check the service's --entrypoint and --args, and that no mount hides the command
@@ -171,11 +171,11 @@ extension KoreanTexts {
         check the logging options, that %@ has the driver, and that the node can reach the log server
             로깅 옵션이 맞는지, %@에 드라이버가 있는지, 노드가 로그 서버에 연결되는지 확인하세요
         a secret or config of the task is not available on the node
-            태스크의 시크릿이나 컨피그를 노드에서 사용할 수 없습니다
+            태스크의 비밀 값이나 컨피그 객체를 노드에서 사용할 수 없습니다
         the template in a config or secret is invalid
-            컨피그나 시크릿의 템플릿이 잘못되었습니다
+            컨피그 객체나 비밀 값의 템플릿이 잘못되었습니다
         correct the template, and give the service every secret and config that the template uses
-            템플릿을 고치고, 템플릿이 사용하는 모든 시크릿과 컨피그를 서비스에 추가하세요
+            템플릿을 고치고, 템플릿이 사용하는 모든 비밀 값과 컨피그 객체를 서비스에 추가하세요
         the node is an LXC container whose AppArmor profile blocks runc
             노드가 LXC 컨테이너이고 그 AppArmor 프로필이 runc를 막고 있습니다
         update LXC, Incus or Proxmox on the host of %@, or change the LXC container's AppArmor profile
@@ -211,15 +211,15 @@ extension KoreanTexts {
         use type=bind to mount a path from the node, or use a volume name as the source
             노드의 경로를 마운트하려면 type=bind를 사용하고, 아니면 소스에 볼륨 이름을 지정하세요
         the volume's name contains a character that Docker does not allow
-            볼륨 이름에 Docker가 허용하지 않는 문자가 있습니다
+            볼륨 이름에 도커가 허용하지 않는 문자가 있습니다
         use only letters, digits, _, . and - in the name, or use a bind mount with an absolute path
             이름에 영문자, 숫자, _, ., -만 사용하거나 절대 경로의 바인드 마운트를 사용하세요
         two mounts have the same target in the container
             두 마운트의 컨테이너 내 대상 경로가 같습니다
         use a different target for each mount, secret and config, and check the image's VOLUME paths
-            마운트, 시크릿, 컨피그마다 다른 대상 경로를 사용하고 이미지의 VOLUME 경로를 확인하세요
+            마운트, 비밀 값, 컨피그 객체마다 다른 대상 경로를 사용하고 이미지의 VOLUME 경로를 확인하세요
         Docker cannot use the br_netfilter kernel module on the node
-            Docker가 노드에서 br_netfilter 커널 모듈을 사용할 수 없습니다
+            도커가 노드에서 br_netfilter 커널 모듈을 사용할 수 없습니다
         run modprobe br_netfilter on %@; if the node is an LXC container, check that it can access /proc/sys/net/bridge
             %@에서 modprobe br_netfilter를 실행하세요. 노드가 LXC 컨테이너라면 /proc/sys/net/bridge에 접근할 수 있는지 확인하세요
         the overlay network's subnet contains the address of the node's DNS server
@@ -231,15 +231,15 @@ extension KoreanTexts {
         shorten the service's --hostname, or use fewer placeholders in its template
             서비스의 --hostname을 줄이거나 템플릿의 플레이스홀더 수를 줄이세요
         the program uses a Docker API version that the engine no longer supports
-            프로그램이 엔진에서 더 이상 지원하지 않는 Docker API 버전을 사용합니다
+            프로그램이 엔진에서 더 이상 지원하지 않는 도커 API 버전을 사용합니다
         if the service sets DOCKER_API_VERSION, raise it to the minimum version in the error; otherwise update the image
             서비스에 DOCKER_API_VERSION이 설정되어 있다면 오류에 나온 최소 버전으로 올리세요. 아니면 이미지를 업데이트하세요
         the program uses a newer Docker API version than the engine supports
-            프로그램이 엔진의 지원 범위보다 새로운 Docker API 버전을 사용합니다
+            프로그램이 엔진의 지원 범위보다 새로운 도커 API 버전을 사용합니다
         upgrade Docker on %@, or use an older version of the image
-            %@의 Docker를 업그레이드하거나 이전 버전의 이미지를 사용하세요
+            %@의 도커를 업그레이드하거나 이전 버전의 이미지를 사용하세요
         the program needs a manager's Docker API, but is connected to a worker
-            프로그램에 매니저의 Docker API가 필요하지만 워커에 연결되어 있습니다
+            프로그램에 매니저의 도커 API가 필요하지만 워커에 연결되어 있습니다
         nginx could not resolve the host name of an upstream server at startup
             nginx가 시작할 때 업스트림 서버의 호스트 이름을 찾지 못했습니다
         check the host name; if it names a service, check that this service has a healthy task and shares a network with %@
@@ -247,9 +247,9 @@ extension KoreanTexts {
         the program could not resolve a host name
             프로그램이 호스트 이름을 찾지 못했습니다
         the container tried to change the owner of a read-only file, such as a secret or config
-            컨테이너가 시크릿이나 컨피그 같은 읽기 전용 파일의 소유자를 바꾸려고 했습니다
+            컨테이너가 비밀 값이나 컨피그 객체 같은 읽기 전용 파일의 소유자를 바꾸려고 했습니다
         mount the secret or config outside the path that the entrypoint changes, or make that path writable
-            시크릿이나 컨피그를 엔트리포인트가 변경하는 경로 밖에 마운트하거나 그 경로를 쓰기 가능하게 만드세요
+            비밀 값이나 컨피그 객체를 엔트리포인트가 변경하는 경로 밖에 마운트하거나 그 경로를 쓰기 가능하게 만드세요
         PostgreSQL's write-ahead log is damaged or incomplete
             PostgreSQL의 WAL이 손상되었거나 불완전합니다
         stop the service, copy its volume on %@, and restore the database from a backup
@@ -267,7 +267,7 @@ extension KoreanTexts {
         check that the registry is running, check the proxy and firewall of %@, and then replace the tasks
             레지스트리가 실행 중인지, %@의 프록시와 방화벽이 맞는지 확인한 후 태스크를 교체하세요
         check that the service's secrets and configs exist, and then replace the tasks
-            서비스의 시크릿과 컨피그가 있는지 확인한 후 태스크를 교체하세요
+            서비스의 비밀 값과 컨피그 객체가 있는지 확인한 후 태스크를 교체하세요
         check the image name and the DNS settings of %@, and then replace the tasks
             이미지 이름과 %@의 DNS 설정을 확인한 후 태스크를 교체하세요
         check the image name, log in to the registry, and send that login
@@ -275,9 +275,9 @@ extension KoreanTexts {
         correct the command or the image; the command's name is in the logs
             명령이나 이미지를 고치세요. 명령 이름은 로그에 있습니다
         drain %@ and restart Docker on it if the error keeps returning; otherwise replace the tasks
-            오류가 계속되면 %@{을} 드레인하고 Docker를 재시작하세요. 그렇지 않으면 태스크를 교체하세요
+            오류가 계속되면 %@{을} 드레인하고 도커를 재시작하세요. 그렇지 않으면 태스크를 교체하세요
         if the service mounts the Docker socket, run it on a manager
-            서비스가 Docker 소켓을 마운트한다면 매니저에서 실행하세요
+            서비스가 도커 소켓을 마운트한다면 매니저에서 실행하세요
         make the command executable with chmod +x; its name is in the logs
             chmod +x로 명령을 실행할 수 있게 하세요. 명령 이름은 로그에 있습니다
         use another version of the image, or find the crash with dmesg on %@ and in the logs

@@ -13,7 +13,7 @@ extension KoreanTexts {
         waiting for an IP address on %@
             %@의 주소를 기다립니다
         Swarm does not replace job tasks on a node that is down; restore the node or update the job
-            다운된 노드에 있는 작업(job) 태스크는 Swarm이 교체하지 않습니다. 노드를 복구하거나 업데이트하세요
+            다운된 노드에 있는 작업(job) 태스크는 스웜이 교체하지 않습니다. 노드를 복구하거나 업데이트하세요
         no tasks left to update, but Swarm keeps this status until the next update
             업데이트할 태스크가 없어 다음 업데이트까지 이 상태로 남습니다
         completed, and the restart policy does not require a restart

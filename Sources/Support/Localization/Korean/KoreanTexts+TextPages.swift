@@ -65,9 +65,9 @@ extension KoreanTexts {
         Message
             메시지
         Secrets
-            시크릿
+            비밀 값
         Configs
-            컨피그
+            컨피그 객체
         Networks
             네트워크
         Created
@@ -79,13 +79,13 @@ extension KoreanTexts {
         Used by
             사용처
         Config
-            컨피그
+            컨피그 객체
         Size
             크기
         Data
             데이터
         Secret
-            시크릿
+            비밀 값
         not reported
             알 수 없음
         never shown
@@ -149,7 +149,7 @@ extension KoreanTexts {
         saving %@ lines …
             %@줄 저장 중 …
         Plan with new versions of the changed configs and secrets
-            바뀐 컨피그와 시크릿을 새로 만들어 대체하도록 계획
+            바뀐 컨피그 객체와 비밀 값을 새로 만들어 대체하도록 계획
         Revert the changes made before the deployment failed
             배포가 실패하기 전에 만든 것 되돌리기
         Repository
