@@ -27,7 +27,8 @@ struct Measurement: Sendable {
 
     /// All measurements, in output order.
     static let all: [Measurement] =
-        scheduling + store + raft + wholeCluster + copies + slopes + frames + usage + attaching
+        scheduling + store + raft + wholeCluster + copies + rehearsals + slopes + frames + usage
+        + attaching
         + commands + logs + program + day + server + balancing + access + local + lessons
 }
 

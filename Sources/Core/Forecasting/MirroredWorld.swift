@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 package import ClusterSession
 package import SwarmModel
 import SwarmStore

@@ -34,7 +34,7 @@ extension EndToEndTests {
             let (other, otherLine) = try trainer(in: elsewhere)
             let mina = try join(line, as: "mina", in: home)
             try mina.see("your trainer can see your progress")
-            try board.see("mina", "ports 0/")
+            try board.see("mina", "ports, step 1 of")
 
             // A learner with another class's code gets an error but can still take the lesson.
             var wrong = otherLine
@@ -63,7 +63,7 @@ extension EndToEndTests {
             try board.type("<enter>")
             try board.see("old-page", "1/1")
             try board.command("q")
-            try board.see("mina", "ports 0/")
+            try board.see("mina", "ports, step 1 of")
 
             try board.type("s")
             try mina.see("your trainer moved on to step 1")

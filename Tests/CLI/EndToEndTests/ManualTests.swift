@@ -32,6 +32,9 @@ extension EndToEndTests {
             ":prune": "It prompts before the test reads the page; see NodeStorageTests.",
             ":prune VOLUME": "It prompts before the test reads the page.",
             ":learn 3": "It opens a separate cluster; see LessonPlayTests.",
+            ":rehearse": "It opens a separate cluster; see RehearsalScenarioTests.",
+            ":cat stack.yml": "It needs a lesson's file; see LessonEditingTests.",
+            ":edit stack.yml": "The editor takes over the terminal; see LessonEditingTests.",
         ]
 
         /// The screen to open first for commands that act on the current screen.
@@ -117,6 +120,15 @@ extension EndToEndTests {
                     }
                 }
             }
+        }
+
+        @Test func `the Korean tutorial has the keys and commands of the English one`() throws {
+            func input(of page: String) throws -> [String] {
+                let code = try Manual.lines().filter { $0.page == page && $0.isInSentence }
+                return code.map(\.text).filter { $0.count == 1 || $0.contains(/^(:|skep )/) }
+            }
+            #expect(try input(of: "docs/tutorial.md").count > 15)
+            #expect(try input(of: "docs/tutorial.ko.md") == input(of: "docs/tutorial.md"))
         }
 
         @Test func `links point to existing pages`() throws {

@@ -28,8 +28,8 @@ import Testing
             Self.learner("mina", step: 1, minutes: 2), Self.learner("joon", step: 0, minutes: 7),
         ]
         let grid = board.view(size: size, at: Self.now)
-        #expect(grid.text.contains("mina  ●··  secrets 1/3, for 2 min"))
-        #expect(grid.text.contains("joon  ···  secrets 0/3, for 7 min"))
+        #expect(grid.text.contains("mina  ●··  secrets, step 2 of 3, for 2 min"))
+        #expect(grid.text.contains("joon  ···  secrets, step 1 of 3, for 7 min"))
         // A learner with no recent progress is highlighted.
         #expect(grid[3, 1].role == .warn)
         #expect(board.press(.enter) == .open(board.learners[0]))

@@ -28,7 +28,8 @@ import Testing
         "diamol/ch08-numbers-api:v2", "diamol/ch14-numbers-api:v5", "diamol/ch08-numbers-web",
         "diamol/ch14-numbers-web:v5", "nginx", "nginx:1.27-alpine", "redis:7", "alpine:3.20",
         "busybox", "postgres:16", "docker.io/library/nginx:latest", "skep/logburst",
-        "skep/hostile-logs", "somebody/unknown", "registry:5000/team/app:9",
+        "postgres:18-alpine", "postgres:25", "redis:9", "nginx:2", "alpine:4", "skep/hostile-logs",
+        "somebody/unknown", "registry:5000/team/app:9",
     ])
     func `finds a known image`(image: String) {
         #expect(profile(image) != nil)
@@ -36,11 +37,19 @@ import Testing
 
     @Test(arguments: [
         "diamol/ch12-timecheck", "diamol/ch12-timecheck:nope", "diamol/ch12-timecheck:3.0",
-        "diamol/numbers-api:v6", "nginx:0.9", "alpine:bad", "somebody/unknown:missing",
+        "diamol/numbers-api:v6", "nginx:nope", "alpine:bad", "somebody/unknown:missing",
         "somebody/unknown:no-such-tag", "somebody/unknown:bad",
     ])
     func `does not find a missing image`(image: String) {
         #expect(profile(image) == nil)
+    }
+
+    @Test(arguments: [("crash", false), ("exit3", false), ("oneshot", false), ("1.0", true)])
+    func `only an image that waits for the stop signal logs that it stops`(tag: String, waits: Bool)
+        throws
+    {
+        #expect(try #require(profile("shop:\(tag)")).logs.contains { $0.trigger == .stop } == waits)
+        #expect(ImageCatalog.standard.runsForever(ContainerSpec(image: "shop:\(tag)")) == waits)
     }
 
     @Test func `the numbers API fails only in v5, unless Broken=false`() throws {

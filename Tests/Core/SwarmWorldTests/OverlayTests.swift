@@ -66,6 +66,24 @@ struct OverlayWorldTests {
         #expect(report.shares.map(\.task) == [client.id])
     }
 
+    @Test(arguments: [true, false], [RuleVersion.sixth, .newest])
+    func `requests to a lost node fail until gossip has noticed`(
+        losesPower: Bool,
+        rules: RuleVersion
+    ) throws {
+        var driver = try Self.swarm(replicas: 5)
+        driver.live(by: rules)
+        let lost = try driver.node("node5").id
+        let target = RequestTarget.published(node: try driver.node("node1").id, port: 8_010)
+        func failures() throws -> Int {
+            try (0..<10).count { _ in try driver.request(target, 1).failure != nil }
+        }
+        try driver.perform(.fault(losesPower ? .powerOff(lost) : .isolate(lost)))
+        #expect(try failures() == (rules == .sixth ? 0 : 2))
+        driver.run(.seconds(7))
+        #expect(try failures() == 0)
+    }
+
     @Test func `the routing mesh and DNS work without a manager`() throws {
         var driver = try Self.swarm(replicas: 5)
         for name in ["node1", "node2", "node3"] {

@@ -1,3 +1,4 @@
+import Localization
 import Basics
 import Cells
 import ClusterSession
@@ -78,6 +79,17 @@ import Testing
         var live = try LiveCluster(workers: 1, size: size)
         live.send(.lesson(.begin(lesson, step: 0)))
         return live
+    }
+
+    @Test func `keeps showing that the learner has not joined the class`() throws {
+        var live = try Self.open()
+        live.send(
+            .lesson(.notJoined("your trainer is unreachable: you can continue while skep retries"))
+        )
+        live.run(.seconds(60))
+        #expect(live.text.contains("not in the class: your trainer is unreachable"))
+        live.send(.lesson(.notJoined(nil)))
+        #expect(!live.text.contains("not in the class"))
     }
 
     @Test func `shows live progress toward the goal and advice after a mistake`() throws {

@@ -17,6 +17,15 @@ struct PresenterTests {
         #expect(driver.model.presenter.presses.map(\.key) == [.character(":"), .escape])
     }
 
+    @Test func `shows an entered command, without its credentials`() {
+        var driver = ConsoleDriver(size: Size(columns: 80, rows: 24))
+        driver.command("presenter")
+        driver.command("nodes")
+        #expect(driver.model.presenter.presentation(at: driver.model.size).action == ":nodes")
+        driver.command("unlock SWMKEY-1-abc")
+        #expect(driver.model.presenter.presentation(at: driver.model.size).action == ":unlock …")
+    }
+
     @Test func `a replay follows the recorded screens until the viewer opens another`() {
         let demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
