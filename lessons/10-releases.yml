@@ -96,15 +96,15 @@ steps:
         The stack `numbers` was deployed from `stack.yml`. `:ls` lists your files, and `:cat stack.yml` shows this
         one. Find its `update_config`.
 
-        Type `:edit stack.yml` to open it in your editor, change the image tag to `v2`, and save. Run `:docker stack
-        deploy -c stack.yml numbers`, then press `5` to watch the rolling update.
+        Type `:edit stack.yml` to open it in your editor, change the image tag to `v2`, and save. Run
+        `:docker stack deploy -c stack.yml numbers`, then press `5` to watch the rolling update.
       ko: |
-        `numbers` 스택은 `stack.yml`로 배포했습니다. `:ls`로 파일 목록을, `:cat
-        stack.yml`로 내용을 보고 `update_config`를 찾으세요.
+        `numbers` 스택은 `stack.yml`로 배포했습니다. `:ls`로 파일 목록을,
+        `:cat stack.yml`로 내용을 보고 `update_config`를 찾으세요.
 
-        `:edit stack.yml`로 편집기를 열어 이미지 태그를 `v2`로 바꾸고 저장하세요. `:docker
-        stack deploy -c stack.yml numbers`를 실행한 뒤 `5`를 눌러 롤링 업데이트를
-        지켜보세요.
+        `:edit stack.yml`로 편집기를 열어 이미지 태그를 `v2`로 바꾸고 저장하세요.
+        `:docker stack deploy -c stack.yml numbers`를 실행한 뒤 `5`를 눌러 롤링
+        업데이트를 지켜보세요.
     goal:
       - tasks: 6
         service: numbers_numbers-api
@@ -258,8 +258,8 @@ steps:
           en: |
             The old tasks still stop first. Set `order: start-first` under `update_config`, and deploy again.
           ko: |
-            여전히 이전 태스크가 먼저 멈춥니다. `update_config` 아래에 `order:
-            start-first`를 적고 다시 배포하세요.
+            여전히 이전 태스크가 먼저 멈춥니다. `update_config` 아래에
+            `order: start-first`를 적고 다시 배포하세요.
         try:
           - docker service update --detach --image diamol/numbers-api:v4 numbers_numbers-api
     hints:

@@ -132,8 +132,9 @@ steps:
         버전 5는 테스트를 통과했지만 요청을 몇 번 받으면 고장 납니다. 그때 스웜이 할 일은
         `update_config`의 `failure_action`이 정합니다.
 
-        `:edit stack.yml`로 이미지 태그만 `v5`로 바꾸세요. `:docker stack deploy -c
-        stack.yml numbers`를 실행한 뒤 `5`를 누르고 지켜보세요.
+        `:edit stack.yml`로 이미지 태그만 `v5`로 바꾸세요.
+        `:docker stack deploy -c stack.yml numbers`를 실행한 뒤 `5`를 누르고
+        지켜보세요.
     goal:
       - service: numbers_numbers-api
         image: diamol/numbers-api:v5
@@ -267,7 +268,6 @@ steps:
         스웜이 어떻게 하는지 지켜보세요.
     goal:
       - all:
-          - once: [{service: numbers_numbers-api, image: "diamol/numbers-api:v5", update-failure-action: rollback}]
           - once:
               - any:
                   - {tasks: ">= 1", image: "diamol/numbers-api:v5", state: failed, since-begin: new}

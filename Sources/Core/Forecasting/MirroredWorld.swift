@@ -87,7 +87,8 @@ package enum MirroredWorld {
         let seed = seed ^ UInt64(bitPattern: snapshot.now.nanoseconds)
         var world = World(mirroring: store, at: snapshot.now, seed: seed, epoch: snapshot.epoch)
         world.detachFromOriginal(zones: zones)
-        _ = resumeUpdates(of: snapshot.store, but: [], in: &world)
+        // A task that only waited for its predecessor's port has been placed by now.
+        _ = resumeUpdates(of: snapshot.store, but: [], judgedBy: world.store, in: &world)
         return world
     }
 
@@ -109,7 +110,7 @@ package enum MirroredWorld {
         if mustStop() { return cut }
         var world = World(mirroring: holdingUpdates(in: store), at: now, seed: seed)
         if mustStop() { return cut }
-        let stalled = resumeUpdates(of: store, but: asked, in: &world)
+        let stalled = resumeUpdates(of: store, but: asked, judgedBy: store, in: &world)
         var forecast = Forecaster.estimate(
             script,
             in: world,
@@ -146,13 +147,14 @@ package enum MirroredWorld {
     private static func resumeUpdates(
         of store: Store,
         but asked: Set<ServiceID>,
+        judgedBy tasks: Store,
         in world: inout World
     ) -> StalledUpdates {
         var stalled = StalledUpdates()
         for service in store.services
         where service.updateStatus?.state == .updating && !asked.contains(service.id) {
             guard let held = world.store.service(service.id) else { continue }
-            if stands(service, in: store) {
+            if stands(service, in: tasks) {
                 stalled.services.append(held)
             } else {
                 _ = world.resumeUpdate(of: held)

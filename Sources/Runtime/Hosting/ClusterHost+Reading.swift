@@ -12,6 +12,8 @@ extension ClusterHost {
         return makeSnapshot()
     }
 
+    nonisolated var isEstimated: Bool { hasRealReplicas || origin != nil }
+
     func makeSnapshot() -> ClusterSnapshot {
         var snapshot = ClusterSnapshot(
             store: world.store,
@@ -23,7 +25,7 @@ extension ClusterHost {
             topology: topology
         )
         snapshot.loadBalancers = world.loadBalancers
-        snapshot.forecasts = hasRealReplicas ? .estimate : .exact
+        snapshot.forecasts = isEstimated ? .estimate : .exact
         snapshot.hasRealReplicas = hasRealReplicas
         snapshot.storageFailure = keeper.failure?.storageAdvice
         snapshot.origin = origin

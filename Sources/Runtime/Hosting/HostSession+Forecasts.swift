@@ -34,9 +34,9 @@ extension HostSession {
 
     /// Returns how reliable a forecast is.
     ///
-    /// With real replicas it is only an estimate, because their timing is unknown.
+    /// It is only an estimate for real replicas, whose timing is unknown, and for a copy of them.
     private func basis(_ usual: Forecast.Basis) -> Forecast.Basis {
-        host.hasRealReplicas ? .estimate : usual
+        host.isEstimated ? .estimate : usual
     }
 
     package func placement(

@@ -51,6 +51,34 @@ struct CopyTests {
         await host.close()
     }
 
+    @Test func `finishes an update whose new task waits for a host port`() async throws {
+        let host = try await ClusterHost.open(
+            HostConfiguration(storage: .memory, name: "prod", seed: 3, catalog: .standard)
+        )
+        _ = try await host.perform(.addNode(NewNode(hostname: "only", role: .manager)))
+        var spec = ServiceSpec(name: "edge", mode: .global)
+        spec.task.container.image = "plain:1"
+        var port = PortConfig(targetPort: 80, publishedPort: 80)
+        port.publishMode = .host
+        spec.endpoint = EndpointSpec(ports: [port])
+        _ = try await host.perform(.createService(spec))
+        await host.skip(.seconds(30))
+        try await host.setClock(ClockState(isPaused: true))
+        let service = await host.snapshot().store.services[0]
+        spec.task.container.image = "plain:2"
+        _ = try await host.perform(
+            .updateService(service.id, version: service.meta.version, spec: spec)
+        )
+        await host.skip(.milliseconds(500))
+        let updating = await host.snapshot()
+        #expect(updating.store.allTasks.contains { $0.isRefused })
+        let copy = try await ClusterHost.open(copying: updating, named: "prod")
+        await copy.skip(.seconds(60))
+        #expect(await copy.snapshot().store.services[0].updateStatus?.state == .completed)
+        await copy.close()
+        await host.close()
+    }
+
     @Test func `loses its quorum, and rewinds to its start`() async throws {
         let original = try await Self.original()
         let host = try await ClusterHost.open(copying: original, named: "prod")

@@ -62,7 +62,9 @@ struct LessonStripText {
             if case .keys(let keys) = line { keys } else { nil }
         }
         // Omit the keys if they only type the same Docker commands at the prompt and confirm them.
-        let isSame = keys.allSatisfy { $0.hasPrefix(":docker ") || $0 == "<enter>" }
+        let isSame = keys.allSatisfy {
+            $0.hasPrefix(":docker ") || $0.hasPrefix(":cat ") || $0 == "<enter>"
+        }
         let title = run.step.solution.isEmpty ? [] : [Line("One solution:", .dim)]
         return title + docker.flatMap { wrapped([Span("docker  ", .dim), Span($0, .accent)]) }
             + (isSame

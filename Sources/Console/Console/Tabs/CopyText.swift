@@ -23,6 +23,7 @@ enum CopyText {
             "Containers start, stop and fail as their recent tasks did. A new image is assumed to work.",
             "Every node has every image. Links and disks have no delay.",
             "Where several nodes fit, Swarm can choose another one.",
+            "An update that was waiting for a node is paused.",
             "Logs, usage and responses are simulated. Secrets and volumes are empty.",
             "Gates, node commands, plugins and URL probes do not run.",
         ]
@@ -51,7 +52,8 @@ enum CopyText {
                 cluster.nodeName($0).string
             }
             let place: LocalizedText =
-                nodes.map { $0.isEmpty ? "no data yet" : "\(Amount.list($0))" } ?? "unknown"
+                nodes.map { $0.isEmpty ? "no data yet" : "\(Amount.list($0))" }
+                ?? "no node is known"
             lines.append([
                 Span("  \(service.name) (\(names.joined(separator: ", "))): ".safe),
                 Span(place, .accent),

@@ -68,6 +68,10 @@ extension KoreanTexts {
             게이트, 노드 명령, 플러그인, URL 프로브는 실행되지 않습니다.
         Nodes with data
             데이터가 있는 노드
+        no node is known
+            노드를 알 수 없음
+        An update that was waiting for a node is paused.
+            노드를 기다리던 업데이트는 일시 중지됩니다.
         no data yet
             아직 데이터 없음
         The volumes of %@ could not be listed.
