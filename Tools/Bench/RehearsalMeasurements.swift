@@ -19,7 +19,11 @@ extension Measurement {
                 guard let node = snapshot.store.nodes.last else {
                     throw Unmeasurable("the cluster has no node")
                 }
-                let drain = ForecastRequest([node.updating { $0.availability = .drain }])
+                var spec = node.spec
+                spec.availability = .drain
+                let drain = ForecastRequest([
+                    .updateNode(node.id, version: node.meta.version, spec: spec)
+                ])
                 var forecasts: [Double] = []
                 var copies: [Double] = []
                 for _ in 0..<Extent.few(5) {

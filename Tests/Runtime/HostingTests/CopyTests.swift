@@ -12,7 +12,11 @@ struct CopyTests {
         let host = try await ClusterHost.open(
             HostConfiguration(storage: .memory, name: "prod", seed: 3, catalog: .standard)
         )
-        for node in NewNode.row(of: 5, managers: 3) { _ = try await host.perform(.addNode(node)) }
+        for number in 1...5 {
+            _ = try await host.perform(
+                .addNode(NewNode(hostname: "n\(number)", role: number <= 3 ? .manager : .worker))
+            )
+        }
         await host.skip(.seconds(30))
         _ = try await host.perform(
             .createSecret(SecretSpec(name: "password", data: .plain([1, 2])))
