@@ -45,7 +45,7 @@ extension EndToEndTests {
             try skep.see("gates do not run in a copy")
             try skep.command("maintenance node5 -- touch ran")
             try skep.confirm()
-            try skep.see("node5: rebooting")
+            try skep.see("The maintenance is complete")
             try skep.command("fault kill node2")
             try skep.confirm()
             try skep.command("services")
@@ -64,7 +64,7 @@ extension TerminalSession {
     fileprivate func confirm() throws {
         try see("Cancel")
         try seeNo("calculating")
-        try type("y")
+        try type("<enter>")
         try seeNo("Cancel")
     }
 }
