@@ -1,7 +1,7 @@
 # Create a swarm on a single Docker host, then add and remove a second node.
 title:
   en: Create a swarm
-  ko: 한 대로 시작하는 스웜
+  ko: 스웜 만들기
 about:
   en: Create a swarm, add a second node with a join token, then remove it.
   ko: 명령 한 줄로 스웜을 만들고, 두 번째 컴퓨터를 토큰으로 불러들였다가 다시 내보냅니다.
@@ -162,7 +162,7 @@ steps:
       - en: After `:leave node2`, check `docker node ls` until the node is `Down`.
         ko: "`:leave node2` 다음에 `docker node ls`를 보면서 `Down`이 될 때까지 기다리세요."
       - en: Then type `:docker node rm node2`. In the dialog, type `node2` to confirm and press Enter.
-        ko: "이제 `:docker node rm node2`를 쓰세요. 확인 창이 뜨면 `node2`를 치고 엔터를 누릅니다."
+        ko: "이제 `:docker node rm node2`를 쓰세요. 대화 상자가 뜨면 `node2`를 치고 엔터를 누릅니다."
     solution:
       docker:
         - ":leave node2"

@@ -116,7 +116,7 @@ steps:
         routing mesh. Your load balancer can use any node.
       ko: |
         레플리카는 둘, 컴퓨터는 셋인데 셋 다 대답합니다. 모든 노드가 8010에서 듣다가, 필요하면 다른 컴퓨터에 있는
-        레플리카에게라도 손님을 넘겨 주기 때문입니다. 이것이 인그레스 네트워크이고, 라우팅 메시라고도 합니다. 로드
+        레플리카에게라도 손님을 넘겨 주기 때문입니다. 이것이 인그레스 네트워크(routing mesh)입니다. 로드
         밸런서는 아무 노드나 가리켜도 됩니다.
 
   - name: taken
@@ -195,7 +195,7 @@ steps:
       - en: The PORTS column of `docker service ls` shows which service uses port 8020.
         ko: "`docker service ls`의 PORTS를 보면 누가 8020을 쓰는지 나옵니다."
       - en: Run `docker service rm old-page` and type `old-page` in the dialog to confirm. Then create `num-web`.
-        ko: "먼저 `docker service rm old-page`, 그다음 `num-web`을 만듭니다. 확인 창이 뜨면 `old-page`를 한 번 더 치세요."
+        ko: "먼저 `docker service rm old-page`, 그다음 `num-web`을 만듭니다. 대화 상자가 뜨면 `old-page`를 한 번 더 치세요."
       - en: "`:docker service create --replicas 3 --network test-12 --publish 8020:80 --name num-web diamol/numbers-web:v3`"
         ko: "`:docker service create --replicas 3 --network test-12 --publish 8020:80 --name num-web diamol/numbers-web:v3`"
     solution:

@@ -1,7 +1,7 @@
 # Deploy an application from a stack file, update it from a second file, and remove it.
 title:
   en: Deploy and update stacks
-  ko: 스택, 첫 버전과 다음 버전
+  ko: 스택 배포와 업데이트
 about:
   en: Define an application in a file, and let Swarm apply your changes.
   ko: 애플리케이션을 파일 하나에 적습니다. 파일을 고치면 무엇을 바꿀지는 스웜이 알아냅니다.
@@ -30,7 +30,7 @@ steps:
         지금까지는 서비스를 일일이 쳤습니다. 실무에서는 파일에 적어 두고, 그 파일을 스웜에 건넵니다. 컴포즈가 읽는
         바로 그 파일입니다. 그러면 서비스와 네트워크가 한 이름으로 묶인 스택이 생깁니다.
 
-        수업 폴더에 `todo-list/v1.yml`이 있습니다. 8080에서 열리는 할 일 목록입니다.
+        수업 디렉터리에 `todo-list/v1.yml`이 있습니다. 8080에서 열리는 할 일 목록입니다.
         `docker stack deploy -c 파일 이름`으로 `todo`라는 스택을 만드세요. 먼저 계획이 나오고, 엔터로 동의하면 확인
         창에서 한 번 더 묻습니다.
     goal:

@@ -1,7 +1,7 @@
 # Keep data in a volume, and pin the database to the node that has the volume.
 title:
   en: Volumes and placement constraints
-  ko: 볼륨, 그리고 데이터 곁에 묶어 두기
+  ko: 볼륨과 배치 제약 조건
 about:
   en: Store data in a volume, and pin a database to the node that has it.
   ko: 컨테이너는 옮겨 다녀도 데이터는 못 따라갑니다. 데이터베이스를 데이터가 있는 노드에 묶어 둡니다.
@@ -40,7 +40,7 @@ steps:
       ko: |
         새로 뜬 컨테이너는 빈손으로 시작합니다. 웹 페이지라면 괜찮지만 데이터베이스는 곤란합니다. 그래서
         `todo-list/v5.yml`의 새 데이터베이스는 데이터를 볼륨에 둡니다. 컨테이너 밖에 있어서, 컨테이너가 사라져도 남는
-        폴더입니다.
+        디렉터리입니다.
 
         이 파일을 `todo` 스택에 배포해 보세요. 놀라지 마세요. 페이지는 그대로인데 데이터베이스는 뜨지 않을 겁니다.
         스웜이 그 이유를 어떻게 알려 주는지 보려는 것입니다.

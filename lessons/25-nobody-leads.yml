@@ -1,7 +1,7 @@
 # Two of three managers are down. Tasks keep running, but the swarm accepts no changes.
 title:
   en: The site is up, but commands fail
-  ko: 다 도는데 말을 안 듣는 스웜
+  ko: 사이트는 정상인데 명령이 실패합니다
 about:
   en: The site responds, but every docker command returns an error.
   ko: 페이지는 잘 뜨는데, 도커 명령은 치는 족족 오류입니다.
@@ -41,6 +41,7 @@ steps:
       - service: web
         replicas: 4
         running: all
+        say: {en: web runs 4 replicas, ko: web 레플리카 4개 실행}
     wrong:
       - when:
           - swarm: true
@@ -80,7 +81,7 @@ steps:
             is down. The problem is the other two managers.
           ko: |
             무엇이 돌아야 하는지 아는 마지막 매니저가 `node1`이었습니다. 껐다 켠다고 과반수가 생기지는 않고, 꺼진
-            기계만 하나 늘었습니다. 모자란 것은 나머지 둘입니다.
+            컴퓨터만 하나 늘었습니다. 모자란 것은 나머지 둘입니다.
         try:
           - ":fault kill node1"
       - when:
@@ -134,7 +135,7 @@ steps:
         늘리지도, 배치하지도, 바꾸지도 못합니다. 도는 것은 계속 돌고, 죽은 것은 죽은 채로 있습니다. 화면의 `4/4`는
         마지막으로 알려진 숫자일 뿐이었습니다.
 
-        기계가 돌아오면 그걸로 끝입니다. 영영 못 돌아올 때만 남은 하나에서
+        컴퓨터가 돌아오면 그걸로 끝입니다. 영영 못 돌아올 때만 남은 하나에서
         `docker swarm init --force-new-cluster`(여기서는 `:force-new-cluster`)를 합니다. 서비스와 노드는 남습니다.
         되돌릴 수 없고, 다른 매니저가 살아 있으면 스웜이 둘로 나뉩니다. 그다음 새 매니저를 승격하세요. 도커가 "The
         swarm does not have a leader"라고 하면 이 상황입니다. 화면 맨 위에도 매니저 수가 나옵니다.

@@ -1,7 +1,7 @@
 # A node's disk is full, so it rejects every new task.
 title:
   en: One node rejects tasks
-  ko: 태스크를 거부하는 노드
+  ko: 노드 하나가 태스크를 거부합니다
 about:
   en: A new global service runs on every node but one, and its logs show no error.
   ko: 새 글로벌 서비스가 한 노드에서만 실행되지 않는데 로그에는 오류가 없습니다.
@@ -25,7 +25,7 @@ steps:
 
         Goal: find the cause, and move all tasks off the affected node before they fail too. Keep the other nodes active.
       ko: |
-        "`edge`의 레플리카 하나가 시작되지 않는데 로그에는 오류가 없습니다. 내일까지는 아무도 머신에 로그인할 수 없습니다."
+        "`edge`의 레플리카 하나가 시작되지 않는데 로그에는 오류가 없습니다. 내일까지는 아무도 컴퓨터에 로그인할 수 없습니다."
 
         목표: 원인을 찾고, 나머지 태스크도 실패하기 전에 문제의 노드에서 모두 옮기세요. 다른 노드는 활성 상태로 두세요.
     goal:
@@ -35,6 +35,7 @@ steps:
         say: {en: drain the affected node, ko: 문제가 있는 노드 드레인하기}
       - nodes: 3
         availability: active
+        say: {en: the other nodes stay active, ko: 다른 노드는 활성 상태 유지}
       - all:
           - {service: web, replicas: 4, running: all}
           - {service: edge, running: 3}

@@ -1,8 +1,8 @@
-import Basics
+package import Basics
 package import ClusterSession
 package import SwarmModel
 import SwarmStore
-import SwarmWorld
+package import SwarmWorld
 
 /// Builds a simulated cluster (`World`) from the known state of an external cluster, in order to
 /// forecast it.
@@ -69,6 +69,29 @@ package enum MirroredWorld {
         estimate(script, of: snapshot, but: [], horizon: ForecastRequest.usualHorizon, mustStop)
     }
 
+    /// Builds a simulated cluster that outlasts a forecast, and has none of the original's secrets.
+    ///
+    /// - Parameters:
+    ///   - snapshot: the last known state of the cluster.
+    ///   - volumes: the volumes that the nodes have listed.
+    ///   - zones: the zone of each node that has one.
+    /// - Returns: the copy, in which updates in progress continue.
+    package static func copy(
+        of snapshot: ClusterSnapshot,
+        volumes: [Volume],
+        zones: [NodeID: String]
+    ) -> World {
+        var store = holdingUpdates(in: snapshot.store)
+        store.mirror(secrets: store.secrets.map(\.redacted))
+        for volume in volumes { store.create(volume) }
+        let seed = seed ^ UInt64(bitPattern: snapshot.now.nanoseconds)
+        var world = World(mirroring: store, at: snapshot.now, seed: seed, epoch: snapshot.epoch)
+        world.detachFromOriginal(zones: zones)
+        // A task that only waited for its predecessor's port has been placed by now.
+        _ = resumeUpdates(of: snapshot.store, but: [], judgedBy: world.store, in: &world)
+        return world
+    }
+
     /// Builds a simulated cluster from the snapshot and runs the script on it.
     ///
     /// Updates in progress continue, except for those of the services in `asked`.
@@ -87,7 +110,7 @@ package enum MirroredWorld {
         if mustStop() { return cut }
         var world = World(mirroring: holdingUpdates(in: store), at: now, seed: seed)
         if mustStop() { return cut }
-        let stalled = resumeUpdates(of: store, but: asked, in: &world)
+        let stalled = resumeUpdates(of: store, but: asked, judgedBy: store, in: &world)
         var forecast = Forecaster.estimate(
             script,
             in: world,
@@ -124,13 +147,14 @@ package enum MirroredWorld {
     private static func resumeUpdates(
         of store: Store,
         but asked: Set<ServiceID>,
+        judgedBy tasks: Store,
         in world: inout World
     ) -> StalledUpdates {
         var stalled = StalledUpdates()
         for service in store.services
         where service.updateStatus?.state == .updating && !asked.contains(service.id) {
             guard let held = world.store.service(service.id) else { continue }
-            if stands(service, in: store) {
+            if stands(service, in: tasks) {
                 stalled.services.append(held)
             } else {
                 _ = world.resumeUpdate(of: held)

@@ -61,7 +61,7 @@ extension KoreanTexts {
         node %@ already exists
             노드 %@{이} 이미 있습니다
         A simulated machine with 4 cores and 8 GiB joins as a %@.
-            4코어 8GiB 시뮬레이션 머신이 %@{으로} 참가합니다.
+            4코어 8GiB 시뮬레이션 컴퓨터가 %@{으로} 참가합니다.
         The node is in zone %@.
             존 %@에 배치됩니다.
         The node is the first in zone %@.
@@ -77,7 +77,7 @@ extension KoreanTexts {
         demote a node to worker
             워커로 강등
         add a simulated node to the swarm
-            새 시뮬레이션 머신 참가
+            새 시뮬레이션 컴퓨터 참가
         usage: join worker|manager [NAME [ZONE]]
             사용법: join worker|manager [NAME [ZONE]]
         Engine labels
@@ -123,7 +123,7 @@ extension KoreanTexts {
         skep gets no answer from %@ either (%@)
             skep도 %@의 응답을 받지 못합니다 (%@)
         check the machine's power and its network
-            머신의 전원과 네트워크를 확인하세요
+            컴퓨터의 전원과 네트워크를 확인하세요
         SSH answers on %@, but skep cannot reach Docker through it (%@)
             %@: SSH는 응답하지만 skep이 Docker에 접근할 수 없습니다 (%@)
         SSH answers on %@, but Docker does not
