@@ -81,6 +81,6 @@ import Testing
         let found = try TidyTests.targets().filter { target in
             try Self.imports(of: target).contains { $0.module == "Console" }
         }
-        #expect(found == ["Bench", "CLI", "ConfigFile", "ConsoleLoop"])
+        #expect(found == ["Bench", "CLI", "ConfigFile", "ConsoleLoop", "FuzzCommand"])
     }
 }

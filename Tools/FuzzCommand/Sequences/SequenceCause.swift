@@ -24,7 +24,7 @@ struct SequenceCause: Sendable {
         guard let preview = step.preview else { return nil }
 
         var copy = before
-        let json = await SubcommandRun.run(preview, on: &copy, engines: engines).output.drop {
+        let json = await InProcessCommand.run(preview, on: &copy, engines: engines).output.drop {
             $0 != "{"
         }
         let admitted = await warnings(ofWriteIn: swarm, engines: engines)

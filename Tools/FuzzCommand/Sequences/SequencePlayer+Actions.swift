@@ -11,7 +11,7 @@ extension SequencePlayer {
     func checkExit(
         of action: SequenceAction,
         _ step: SequenceStep,
-        _ result: SubcommandRun.Result,
+        _ result: InProcessCommand.Result,
         since before: SequenceSwarm
     ) throws {
         if let problem = result.ownProblem, !action.crashes {
@@ -73,7 +73,7 @@ extension SequencePlayer {
     /// Compares an undo with the releases that the test has seen working (G2).
     mutating func checkUndo(
         _ action: SequenceAction,
-        _ result: SubcommandRun.Result,
+        _ result: InProcessCommand.Result,
         since before: SequenceSwarm
     ) throws {
         let (old, new) = (before.tags, swarm.tags)

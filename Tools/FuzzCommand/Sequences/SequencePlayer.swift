@@ -89,13 +89,13 @@ struct SequencePlayer: Sendable {
         return true
     }
 
-    mutating func run(_ step: SequenceStep) async throws -> SubcommandRun.Result {
+    mutating func run(_ step: SequenceStep) async throws -> InProcessCommand.Result {
         let before = swarm
-        var result = SubcommandRun.Result()
+        var result = InProcessCommand.Result()
         if step.isDocker {
             try swarm.docker(step.words)
         } else {
-            result = await SubcommandRun.run(step.words, on: &swarm, engines: engines)
+            result = await InProcessCommand.run(step.words, on: &swarm, engines: engines)
         }
         if swarm.writeCount != before.writeCount {
             cause = SequenceCause(step: step, before: before, output: result.output)

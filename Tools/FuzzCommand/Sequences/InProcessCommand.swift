@@ -15,7 +15,7 @@ import SwarmStore
 import Synchronization
 
 /// One run of skep's own subcommand or console action in this process, on a simulated clock.
-final class SubcommandRun: Sendable {
+final class InProcessCommand: Sendable {
     struct Result: Sendable {
         var code: Int32 = 0
         var output: [String] = []
@@ -43,7 +43,7 @@ final class SubcommandRun: Sendable {
     static func run(_ words: [String], on swarm: inout SequenceSwarm, engines: HostSession) async
         -> Result
     {
-        let run = SubcommandRun(SequenceSession(swarm, engines: engines))
+        let run = InProcessCommand(SequenceSession(swarm, engines: engines))
         let task = Task { await StepPause.$wait.withValue(run.pause) { await run.perform(words) } }
         let clock = Task { await run.keepClockRunning(for: task) }
         let code = await task.value
