@@ -453,7 +453,7 @@ let partlyOptimized: Set = ["Console", "ConsoleLoop"]
 /// Large targets whose interface a separate job emits, so that editing a function keeps it the same.
 ///
 /// The targets that import them then need no rebuild. The job checks each declaration again.
-let oftenEdited: Set = ["CLI", "Console", "Operations", "Reports", "Stacks"]
+let oftenEdited: Set = ["CLI", "Console", "Localization", "Operations", "Reports", "Stacks"]
 for target in package.targets where target.swiftSettings != nil {
     var flags = oftenEdited.contains(target.name) ? [] : ["-no-emit-module-separately-wmo"]
     // Cross-module optimization prevents that job, and helps only the inlinable types of Basics.

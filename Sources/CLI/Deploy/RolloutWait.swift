@@ -62,6 +62,15 @@ struct RolloutWait: Sendable {
         return result
     }
 
+    /// Delays the start of services whose earlier containers still use their data.
+    func waitForContainers(of services: [Service]) async throws {
+        let wait = ContainerWait(before: services, in: await session.snapshot())
+        if wait.isOver { return }
+        var loop = OperationLoop<ContainerWait>(session: session, progress: progress)
+        loop.isStopped = isStopped
+        try await loop.run(wait)
+    }
+
     /// Stays only as long as a temporary change needs skep, for a command without `--wait`.
     func supervise(_ watch: RolloutWatch) async throws -> RolloutResult {
         var watch = watch

@@ -42,6 +42,9 @@ struct StackRunner: Sendable {
         work.wait.gates = request.rollout.gates
         // A staged deployment keeps each service with its data.
         await warnOfHarm(request)
+        try await wait.waitForContainers(
+            of: request.restartedServices(in: session.snapshot().store)
+        )
         let snapshot = await session.snapshot()
         var deployment = try await beforeAnyChange {
             try StackDeployment(
@@ -69,6 +72,9 @@ struct StackRunner: Sendable {
 
     /// Pass `checksImages` unless a preview has already checked them.
     func undo(_ rollback: StackRollback, checksImages: Bool) async throws -> Outcome {
+        try await wait.waitForContainers(
+            of: session.snapshot().store.services.filter { rollback.covers($0.name) }
+        )
         var deployment = StackDeployment(
             rollback,
             owner: .current(),

@@ -80,26 +80,10 @@ struct StackStartCommand: RequestCommand {
                 runner.progress.note("\(service.name) is not stopped, and keeps \(count)")
             }
             let stopped = servers.filter { $0.stoppedCount != nil }
-            if !runner.isDryRun { try await Self.waitForContainers(of: stopped, runner) }
+
             // Without a stopped service, the wait shows whether an earlier start has succeeded.
             let started = stopped.isEmpty ? servers : stopped
             return try await runner.run("Start", started.map { ServiceRequest(.start, of: $0.id) })
-        }
-    }
-
-    /// A new container must not share its data with one that is still shutting down.
-    private static func waitForContainers(of services: [Service], _ runner: ChangeRunner)
-        async throws
-    {
-        let writers = services.filter(\.spec.writesData).map(\.id)
-        try await NodeRunner(session: runner.session, progress: runner.progress).wait { snapshot in
-            let stopping = writers.compactMap { snapshot.store.service($0) }.filter {
-                snapshot.store.isStopping($0, now: snapshot.now)
-            }
-            if !stopping.isEmpty {
-                runner.progress.show("waiting for \(Amount.list(stopping.map(\.name))) to exit")
-            }
-            return stopping.isEmpty
         }
     }
 }

@@ -37,6 +37,8 @@ struct ChangeRunner: Sendable {
         _ requests: [any ChangeRequest],
         finish: ((RolloutWatch) async throws -> SkepExitCode)? = nil
     ) async throws -> SkepExitCode {
+        let starting = await startedServices(by: requests)
+        if !isDryRun { try await wait.waitForContainers(of: starting) }
         let before = await session.snapshot()
         let inventories = await inventories(for: requests, in: before)
         var work = requests.map {
@@ -128,6 +130,18 @@ struct ChangeRunner: Sendable {
             if !Task.isCancelled { names = [] }
             throw error
         }
+    }
+
+    private func startedServices(by requests: [any ChangeRequest]) async -> [Service] {
+        let snapshot = await session.snapshot()
+        guard
+            snapshot.store.services.contains(where: {
+                snapshot.store.isStopping($0, now: snapshot.now)
+            })
+        else { return [] }
+        return requests.flatMap { $0.plan(in: snapshot, accepting: accepted).effects }.filter {
+            $0.addedSlots > 0
+        }.map(\.service)
     }
 
     private func inventories(for requests: [any ChangeRequest], in snapshot: ClusterSnapshot) async

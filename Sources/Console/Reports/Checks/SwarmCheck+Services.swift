@@ -8,7 +8,10 @@ import SwarmStore
 
 extension SwarmCheck {
     static let services: [SwarmCheck] =
-        [restartWindow, startFirst, unpinnedVolume, anonymousDatabase, twoWriters, movingTag]
+        [
+            restartWindow, startFirst, unpinnedVolume, leftoverConstraint, anonymousDatabase,
+            twoWriters, movingTag,
+        ]
         + downtime
     static let tasks = [ghostTasks, passedOver]
 

@@ -35,18 +35,32 @@ extension SwarmCheck {
             // A service that has already left its data has its own finding, with another node.
             guard canMove, location.left == nil
             else { return nil }
-            let data: LocalizedText =
-                "\(Amount.list(volumes)) on \(Amount.list(homes.map(\.displayName)))"
-            let isDue = WriteEffect(resending: service, in: store, now: context.now).loginMovesData
             return context.match(
                 service,
-                isDue
-                    ? "\(data); the next deployment with new registry credentials restarts it"
-                    : data,
+                "\(Amount.list(volumes)) on \(Amount.list(homes.map(\.displayName)))",
                 Fix(
                     "pin the service to the nodes that have its data",
                     .pinning(service, to: homes, in: store)
                 )
+            )
+        }
+    }
+
+    static let leftoverConstraint = SwarmCheck(
+        "leftover-constraint",
+        .service,
+        .warning,
+        "Services that the next registry credentials can move away from their data",
+        cause:
+            "a task keeps a constraint that its service has lost, so a deployment with new credentials restarts it on any node"
+    ) { context in
+        context.services.filter { !$0.spec.task.container.mounts.isEmpty }.compactMap { service in
+            let tomorrow = WriteEffect(resending: service, in: context.store, now: context.now)
+            guard service.spec.marker == nil, tomorrow.loginMovesData else { return nil }
+            return context.match(
+                service,
+                "",
+                Fix("pin the service to the nodes that have its data", tomorrow.pinning)
             )
         }
     }

@@ -45,9 +45,14 @@ extension WriteEffect {
             "\(service.name): its task keeps skep's temporary constraint, so docker stack deploy with new registry credentials restarts it, possibly on another node with an empty volume. To prevent that move, \(pinAdvice)."
     }
 
-    private var pinAdvice: LocalizedText {
+    /// The steps that keep the service on the nodes where it runs.
+    package var pinning: [Fix.Step] {
         let nodes = store.tasks(of: service.id).filter(\.isServing).compactMap(\.nodeID).uniqued()
-        let steps = [Fix.Step].pinning(service, to: nodes.compactMap { store.node($0) }, in: store)
+        return .pinning(service, to: nodes.compactMap { store.node($0) }, in: store)
+    }
+
+    private var pinAdvice: LocalizedText {
+        let steps = pinning
         let fix = Fix("", steps)
         let command = fix.command?.text ?? ""
         guard let lines = fix.stackFileLines else { return "run \(command)" }

@@ -118,7 +118,5 @@ extension KoreanTexts {
             %@ 실행 후 스택 파일에 %@ 추가
         %@: if the registry credentials have changed, Swarm restarts %@ that started with other constraints.
             %@: 레지스트리 자격 증명이 바뀌었다면 Swarm이 다른 제약 조건으로 시작된 %@를 재시작합니다.
-        %@; the next deployment with new registry credentials restarts it
-            %@. 새 레지스트리 자격 증명으로 다음에 배포하면 재시작됩니다
         """#
 }

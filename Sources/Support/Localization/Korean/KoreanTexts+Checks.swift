@@ -224,5 +224,9 @@ extension KoreanTexts {
             skep이 이 문제의 해결 명령을 보낼 수 없습니다
         Swarm has not allocated network %@
             스웜이 네트워크 %@을(를) 할당하지 못했습니다
+        Services that the next registry credentials can move away from their data
+            다음 레지스트리 자격 증명으로 데이터에서 멀어질 수 있는 서비스
+        a task keeps a constraint that its service has lost, so a deployment with new credentials restarts it on any node
+            서비스에서 제거된 제약 조건이 태스크에 남아 있어, 새 자격 증명으로 배포하면 아무 노드에서나 재시작됩니다
         """#
 }

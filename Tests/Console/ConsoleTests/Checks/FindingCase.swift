@@ -345,6 +345,10 @@ struct FindingCase: CustomTestStringConvertible, Sendable {
             }
         },
         Self(kind: "unpinned-volume") { try $0.createDatabase() },
+        Self(kind: "leftover-constraint") { live in
+            try live.createDatabase()
+            try live.update("db") { $0.task.placement.constraints = ["node.hostname != gone"] }
+        },
         Self(kind: "anonymous-volume") { live in
             try live.create("db", image: "postgres:16")
         } repair: { live in

@@ -205,7 +205,7 @@ struct SwarmCheckTests {
         builder.change(db) { $0.spec.task.placement.constraints = ["node.role == worker"] }
         #expect(
             found(.unpinnedVolume, in: builder) == [
-                "db: pg on node4; the next deployment with new registry credentials restarts it"
+                "db: pg on node4"
             ]
         )
         builder.change(db) { $0.spec.task.placement.constraints = ["node.hostname == node4"] }
