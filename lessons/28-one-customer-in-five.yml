@@ -39,7 +39,7 @@ steps:
         replicas: ">= 1"
         running: all
         ports: ["*:8080*"]
-        say: {en: stats runs with a published port, ko: stats가 공개 포트로 실행 중}
+        say: {en: stats is reachable from outside, ko: stats에 외부에서 접근 가능}
     wrong:
       - when:
           - any:

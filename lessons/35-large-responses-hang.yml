@@ -38,7 +38,7 @@ steps:
       - all:
           - {service: web, networks: vpn-net, replicas: 3, updated: all, running: all}
           - {service: cart, networks: vpn-net, replicas: 3, updated: all, running: all}
-        say: {en: web and cart run on vpn-net, ko: web과 cart가 vpn-net에서 실행 중}
+        say: {en: both services run on vpn-net, ko: 두 서비스 모두 vpn-net에서 실행}
       - not:
           - any: [{service: web, networks: shop-net}, {service: cart, networks: shop-net}]
         say: {en: no service uses shop-net, ko: shop-net을 쓰는 서비스 없음}

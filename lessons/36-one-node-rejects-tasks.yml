@@ -32,7 +32,7 @@ steps:
       - node: node4
         availability: drain
         running: 0
-        say: {en: drain the affected node, ko: 문제가 있는 노드 드레인하기}
+        say: {en: the affected node takes no tasks, ko: 문제가 있는 노드에 태스크 없음}
       - nodes: 3
         availability: active
         say: {en: the other nodes stay active, ko: 다른 노드는 활성 상태 유지}

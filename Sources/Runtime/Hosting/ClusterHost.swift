@@ -21,7 +21,6 @@ package actor ClusterHost {
     private static let workLimit = Duration.milliseconds(20)
 
     package nonisolated let identity: ClusterIdentity
-    /// Whether the cluster was just created.
     package nonisolated let isNew: Bool
     /// The problems found while opening the cluster, shown to the user.
     package nonisolated let notes: [String]
@@ -114,7 +113,6 @@ package actor ClusterHost {
 
     deinit { alarm?.task.cancel() }
 
-    /// The cluster's time.
     package var now: Moment { max(world.now, virtualClock.moment(at: clock.now)) }
 
     /// The number of callers waiting for a response.
@@ -311,7 +309,6 @@ package actor ClusterHost {
 
     private func snapshotSaved() { keeper.saved() }
 
-    /// Whether a snapshot is being written.
     package var isSaving: Bool { keeper.isSaving }
 
     /// Limits the journal to this many 4 KiB pages, so that tests can simulate a full disk.
