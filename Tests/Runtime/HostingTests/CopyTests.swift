@@ -59,7 +59,8 @@ struct CopyTests {
         let host = try await ClusterHost.open(
             HostConfiguration(storage: .memory, name: "prod", seed: 3, catalog: .standard)
         )
-        _ = try await host.perform(.addNode(NewNode(hostname: "only", role: .manager)))
+        _ = try await host.perform(.addNode(NewNode(hostname: "n1", role: .manager)))
+        _ = try await host.perform(.addNode(NewNode(hostname: "n2", role: .worker)))
         var spec = ServiceSpec(name: "edge", mode: .global)
         spec.task.container.image = "plain:1"
         var port = PortConfig(targetPort: 80, publishedPort: 80)
