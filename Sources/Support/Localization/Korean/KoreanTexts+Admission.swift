@@ -97,7 +97,7 @@ extension KoreanTexts {
         Finish the update or roll it back first.
             먼저 업데이트를 끝내거나 롤백하세요.
         After a stop of %@, Swarm can give a slot the node of another slot, where its volume is empty.
-            %@: 중지한 뒤에는 Swarm이 슬롯을 다른 슬롯의 노드에 배치할 수 있고, 그 노드에서는 볼륨이 비어 있습니다.
+            %@: 중지한 뒤에는 스웜이 슬롯을 다른 슬롯의 노드에 배치할 수 있고, 그 노드에서는 볼륨이 비어 있습니다.
         %@: a task is still stopping, and a new one can start on its volume %@ before it has exited
             %@: 아직 중지 중인 태스크가 있으며, 종료되기 전에 새 태스크가 같은 볼륨(%@)에서 시작될 수 있습니다
         %@: every task gets release %@, whose update has not finished.
@@ -117,6 +117,6 @@ extension KoreanTexts {
         run %@, and add %@ to its stack file
             %@ 실행 후 스택 파일에 %@ 추가
         %@: if the registry credentials have changed, Swarm restarts %@ that started with other constraints.
-            %@: 레지스트리 자격 증명이 바뀌었다면 Swarm이 다른 제약 조건으로 시작된 %@를 재시작합니다.
+            %@: 레지스트리 자격 증명이 바뀌었다면 스웜이 다른 제약 조건으로 시작된 %@를 재시작합니다.
         """#
 }

@@ -133,6 +133,6 @@ extension KoreanTexts {
         if it fails again:
             다시 실패하면:
         Swarm would choose %@, which could not start the last task: %@
-            Swarm이 선택할 노드는 %@인데, 이 노드는 마지막 태스크를 시작하지 못했습니다: %@
+            스웜이 선택할 노드는 %@인데, 이 노드는 마지막 태스크를 시작하지 못했습니다: %@
         """#
 }

@@ -113,7 +113,7 @@ extension KoreanTexts {
         %@ gets no new tasks, because its availability is %@
             %@: 가용성이 %@ 상태여서 새 태스크를 받지 않습니다
         %@ is ready and runs %@. Swarm does not move running tasks to a node that joins or returns
-            %@: ready 상태이며 %@ 실행 중입니다. Swarm은 새로 합류하거나 돌아온 노드로 실행 중인 태스크를 옮기지 않습니다
+            %@: ready 상태이며 %@ 실행 중입니다. 스웜은 새로 합류하거나 돌아온 노드로 실행 중인 태스크를 옮기지 않습니다
         move %@ to it
             이 노드로 %@ 이동
         %@ is ready and runs no tasks. A rebalance would move none to it; skep why SERVICE shows which nodes a service can use
@@ -125,26 +125,26 @@ extension KoreanTexts {
         check the machine's power and its network
             컴퓨터의 전원과 네트워크를 확인하세요
         SSH answers on %@, but skep cannot reach Docker through it (%@)
-            %@: SSH는 응답하지만 skep이 Docker에 접근할 수 없습니다 (%@)
+            %@: SSH는 응답하지만 skep이 도커에 접근할 수 없습니다 (%@)
         SSH answers on %@, but Docker does not
-            %@: SSH는 응답하지만 Docker는 응답하지 않습니다
+            %@: SSH는 응답하지만 도커는 응답하지 않습니다
         start Docker on %@
-            %@에서 Docker를 시작하세요
+            %@에서 도커를 시작하세요
         Docker runs on %@, but the swarm is locked there
-            %@: Docker는 실행 중이지만 스웜이 잠겨 있습니다
+            %@: 도커는 실행 중이지만 스웜이 잠겨 있습니다
         unlock it on %@
             %@에서 잠금을 해제하세요
         to join it again, run the command that this prints on %@
             다시 합류시키려면 이 명령이 출력하는 명령을 %@에서 실행하세요
         Docker runs on %@, but is no longer in a swarm
-            %@: Docker는 실행 중이지만 더 이상 스웜에 속해 있지 않습니다
+            %@: 도커는 실행 중이지만 더 이상 스웜에 속해 있지 않습니다
         Docker runs on %@, but has joined a swarm as another node
-            %@: Docker는 실행 중이지만 다른 노드로 스웜에 합류했습니다
+            %@: 도커는 실행 중이지만 다른 노드로 스웜에 합류했습니다
         Docker runs on %@, and reports an error of its swarm: %@
-            %@: Docker가 실행 중이며 스웜 오류를 보고합니다: %@
+            %@: 도커가 실행 중이며 스웜 오류를 보고합니다: %@
         check that %@ can connect to the managers at %@
             %@에서 매니저(%@)에 연결할 수 있는지 확인하세요
         Docker runs on %@ and is in the swarm, but the managers do not hear from it
-            %@: Docker가 실행 중이고 스웜에 속해 있지만 매니저가 하트비트를 받지 못합니다
+            %@: 도커가 실행 중이고 스웜에 속해 있지만 매니저가 하트비트를 받지 못합니다
         """#
 }

@@ -205,7 +205,7 @@ extension KoreanTexts {
         set the uid or mode of the secret %@, so that the container's user can read it
             컨테이너 사용자가 읽을 수 있도록 비밀 값 %@의 uid 또는 mode를 설정하세요
         set the uid or mode of the config %@, so that the container's user can read it
-            컨테이너 사용자가 읽을 수 있도록 컨피그 %@의 uid 또는 mode를 설정하세요
+            컨테이너 사용자가 읽을 수 있도록 컨피그 객체 %@의 uid 또는 mode를 설정하세요
         give the container's user access to %@ on %@, which is mounted at %@
             컨테이너 사용자에게 %@ 접근 권한을 주세요 (노드 %@, 마운트 위치 %@)
         give the container's user access to %@, which is in the volume %@
