@@ -73,7 +73,7 @@ struct StackRunner: Sendable {
     /// Pass `checksImages` unless a preview has already checked them.
     func undo(_ rollback: StackRollback, checksImages: Bool) async throws -> Outcome {
         try await wait.waitForContainers(
-            of: session.snapshot().store.services.filter { rollback.covers($0.name) }
+            of: session.snapshot().store.services(of: .stack(rollback.stack))
         )
         var deployment = StackDeployment(
             rollback,
