@@ -1,3 +1,5 @@
+import SwarmStore
+import Basics
 import Localization
 import NodeCalls
 import Operations

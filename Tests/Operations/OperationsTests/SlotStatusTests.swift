@@ -1,3 +1,4 @@
+import ClusterSession
 import Basics
 import SwarmModel
 import SwarmStore
@@ -19,7 +20,9 @@ struct SlotStatusTests {
 
     private mutating func kill(times: Int) throws {
         for _ in 0..<times {
-            try cluster.docker(.signalContainer(#require(cluster.running().first).id, signal: "KILL"))
+            try cluster.docker(
+                .signalContainer(#require(cluster.running().first).id, signal: "KILL")
+            )
             cluster.run(.seconds(8))
         }
     }

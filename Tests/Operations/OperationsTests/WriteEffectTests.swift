@@ -1,3 +1,4 @@
+import ClusterSession
 import Basics
 import Localization
 import SwarmModel

@@ -50,18 +50,18 @@ extension SwarmCheck {
         "leftover-constraint",
         .service,
         .warning,
-        "Services that the next registry credentials can move away from their data",
+        "Services with data that the next registry credentials restart",
         cause:
             "a task keeps a constraint that its service has lost, so a deployment with new credentials restarts it on any node"
     ) { context in
         context.services.filter { !$0.spec.task.container.mounts.isEmpty }.compactMap { service in
             let tomorrow = WriteEffect(resending: service, in: context.store, now: context.now)
-            guard service.spec.marker == nil, tomorrow.loginMovesData else { return nil }
-            return context.match(
-                service,
-                "",
-                Fix("pin the service to the nodes that have its data", tomorrow.pinning)
-            )
+            guard service.spec.marker == nil, tomorrow.leftoverWarning != nil else { return nil }
+            let fix =
+                tomorrow.loginMovesData
+                ? Fix("pin the service to the nodes that have its data", tomorrow.pinning)
+                : Fix("replace the tasks", .restart(service: service.name))
+            return context.match(service, "", fix)
         }
     }
 

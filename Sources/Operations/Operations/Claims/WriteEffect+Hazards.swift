@@ -24,20 +24,26 @@ extension WriteEffect {
         if addedSlots < 0 || replacesTasks, let discard = location.discardWarning {
             found.append(Hazard(stopLevel, .data, discard, remedy: "Nothing was stopped."))
         }
-        guard startsService || stopsService, spec.hasVolumePerSlot, !location.volumes.isEmpty,
-            Set(location.nodes ?? []).count > 1
+        guard spec.hasVolumePerSlot, !location.volumes.isEmpty,
+            location.nodes.map({ Set($0).count > 1 }) ?? (store.nodes.count > 1)
         else { return found }
         let start = SlotStart(of: location)
         if stopsService, start == nil {
             let text: LocalizedText =
                 "After a stop of \(service.name), Swarm can give a slot the node of another slot, where its volume is empty."
             found.append(Hazard(stopLevel, .data, text, remedy: "Nothing was stopped."))
-        } else if startsService, start?.nextSpec != spec {
+        } else if startsService ? start?.nextSpec != spec : freesSeveralNodes {
             let text: LocalizedText =
                 "\(service.name): Swarm can give a slot the node of another slot, where its volume is empty. Check skep status afterward."
             found.append(Hazard(service.stoppedCount == nil ? .notable : .harmful, .data, text))
         }
         return found
+    }
+
+    /// Whether a slot is replaced while another one keeps failing, and so leaves its node again and again.
+    private var freesSeveralNodes: Bool {
+        replaced.count > 1
+            && SlotStatus.all(of: service, in: store, now: now).contains { $0.state == .crashing }
     }
 
     /// Any update reruns a job, and stops its running tasks (OBJ-15, JOB-6).

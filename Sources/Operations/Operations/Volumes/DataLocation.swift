@@ -163,7 +163,10 @@ package struct DataLocation: Sendable {
         let moved = sources.compactMap { VolumeRecord(of: $0, in: store) }.first(where: \.isMoved)
         if let home = moved?.home, service.spec.allows(home) { return [Home(node: home.id)] }
         guard let record else { return nil }
-        if wereTasksLost { return history.current.author == nil ? nil : record.homes }
+        // The tasks that a stop leaves behind are older than its record.
+        if wereTasksLost, !isStopped || record.isOlder(than: service) {
+            return history.current.author == nil ? nil : record.homes
+        }
         guard record.isOlder(than: service) else { return record.homes }
         let hasNewerCopy = listedCopies.contains { copy in
             copy.createdAt >= record.writtenAt && !record.homes.contains { $0.node == copy.node }

@@ -40,7 +40,11 @@ extension WriteEffect {
 
     /// The warning for docker's next deployment, which has no such check.
     package var leftoverWarning: LocalizedText? {
-        guard loginMovesData else { return nil }
+        guard loginMovesData else {
+            guard spec.hasVolumePerSlot, !replacedByLogin.isEmpty else { return nil }
+            return
+                "\(service.name): its tasks keep skep's temporary constraints, so the next deployment with new registry credentials restarts them."
+        }
         return
             "\(service.name): its task keeps skep's temporary constraint, so docker stack deploy with new registry credentials restarts it, possibly on another node with an empty volume. To prevent that move, \(pinAdvice)."
     }
