@@ -187,7 +187,7 @@ images:
   # ---------------------------------------------------------------- well-known images
   nginx:
     note: The web server.
-    tags: [<any>]
+    tags: [latest, stable, mainline, alpine, <any>]
     size: 188MB
     ports: [80/tcp]
     start: 0.1s..0.3s
@@ -209,7 +209,7 @@ images:
 
   redis:
     note: The key-value store.
-    tags: [<any>]
+    tags: [latest, alpine, <any>]
     size: 117MB
     ports: [6379/tcp]
     volumes: [/data]
@@ -229,6 +229,8 @@ images:
   postgres:
     note: PostgreSQL.
     tags:
+      latest:
+      alpine:
       "18*": {volumes: [/var/lib/postgresql]}
       <any>:
     size: 438MB
@@ -247,7 +249,7 @@ images:
 
   alpine:
     note: A minimal image with a shell. Exits immediately unless the service sets a command.
-    tags: [<any>]
+    tags: [latest, edge, <any>]
     size: 8MB
     start: 0.05s..0.15s
     stop: {time: 11s, code: 143}
@@ -259,7 +261,7 @@ images:
 
   busybox:
     note: Like alpine, but smaller.
-    tags: [<any>]
+    tags: [latest, stable, musl, glibc, uclibc, <any>]
     size: 4MB
     start: 0.05s..0.15s
     stop: {time: 11s, code: 143}
@@ -268,7 +270,7 @@ images:
 
   hello-world:
     note: Prints a greeting and exits.
-    tags: [<any>]
+    tags: [latest, linux, <any>]
     size: 1MB
     start: 0.05s..0.1s
     exits:

@@ -49,6 +49,7 @@ struct BackupCommand: ScriptCommand {
         }
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
             let snapshot = await session.snapshot()
+            try snapshot.requireOriginal()
             let backup = try await Self.backup(of: snapshot, session)
             try BackupFile.write(backup, of: snapshot.store, to: output)
             let counts = [

@@ -1,3 +1,4 @@
+import ClusterSession
 import Basics
 import ContainerShell
 import Decompression
@@ -85,5 +86,15 @@ enum BackupFile {
                 )
             }
         }
+    }
+}
+
+extension ClusterSnapshot {
+    /// A file from a rehearsal could replace a real backup, or be taken for one.
+    func requireOriginal() throws(CLIError) {
+        guard origin != nil else { return }
+        throw CLIError(
+            "this is a rehearsal, whose volumes and secrets are empty. Write the file from the real swarm's tab."
+        )
     }
 }

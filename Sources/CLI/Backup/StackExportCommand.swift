@@ -38,6 +38,7 @@ struct StackExportCommand: ScriptCommand {
         let progress = ProgressLine(in: console)
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
             let snapshot = await session.snapshot()
+            try snapshot.requireOriginal()
             try snapshot.requireAccess(to: ["network", "config"])
             let store = try await session.addingPredefinedNetworks(to: snapshot.store)
             let name =

@@ -105,7 +105,10 @@ struct PlanResponse {
         if let verdict {
             let color: ANSIColors.Color? = verdict.severity == nil ? nil : .warning
             let period = verdict.message.hasSuffix(".") ? "" : "."
-            response.remarks.append(.init("Expected result: \(verdict.message)\(period)", color))
+            // The forecast cannot know whether the credentials are new.
+            let hasLogin = items.contains { $0.change == .credentials && $0.restarts > 0 }
+            let lead = hasLogin ? "Expected result with unchanged credentials" : "Expected result"
+            response.remarks.append(.init("\(lead): \(verdict.message)\(period)", color))
         }
         response.remarks.append(.init("Index: \(index)", .dim))
         return response

@@ -73,7 +73,8 @@ struct VolumeBackupCommand: ScriptCommand {
             throw CLIError("\(path) exists. Choose another name.")
         }
         try await change.run(onVolume: volume, accepting: risks.accept, in: console) { runner in
-            try await backUp(to: VolumeOutput(path), runner)
+            try await runner.nodes.session.snapshot().requireOriginal()
+            return try await backUp(to: VolumeOutput(path), runner)
         }
     }
 

@@ -271,6 +271,14 @@ extension ChangeOptions {
                     "the nodes of a local cluster have no engines to copy volumes between"
                 )
             }
+            if !isDryRun {
+                let users = await session.snapshot().store.services.users(ofVolume: volume).filter {
+                    $0.spec.marker == nil
+                }
+                try await RolloutWait(session: session, progress: progress).waitForContainers(
+                    of: users
+                )
+            }
             let nodes = NodeRunner(session: session, progress: progress)
             return try await NodeEngines.using(session) { engines in
                 try await body(

@@ -139,7 +139,7 @@ import UncheckedWrites
 
     private static let warnings = [
         "write to volume", "volume s_db stays on", "job tasks are stopped", "resumes the paused",
-        "replaces the paused", "runs it again", "replaces one more task",
+        "replaces the paused", "runs it again", "replaces one more task", "s_db is unfinished",
     ]
 
     @Test(arguments: verbs)

@@ -55,7 +55,11 @@ struct WriteEffectTests {
 
             let stopped = before.subtracting(cluster.running().map(\.id))
             let started = cluster.running().filter { !before.contains($0.id) }
-            #expect(effect.stoppedCount() == stopped.count)
+            let change = SpecDifference.between(service.spec, spec) { $0.short }.map(\.summary)
+            let tasks = cluster.store.tasks(of: service.id).map {
+                "\($0.slot) \($0.state) \($0.status.error)"
+            }
+            #expect(effect.stoppedCount() == stopped.count, "\(change): \(tasks)")
             #expect(effect.possibleNodes.isSuperset(of: started.compactMap(\.nodeID)))
             if effect.addedSlots >= 0 { #expect(Set(effect.replaced.map(\.id)) == stopped) }
             if spec.mode != .global { #expect(started.count - stopped.count == effect.addedSlots) }
@@ -84,7 +88,7 @@ struct WriteEffectTests {
     func `refuses a rotation that spreads a failing release`(image: String, isRefused: Bool) throws
     {
         var cluster = try TestCluster()
-        try cluster.docker(FileObjectKind.secret.creation(of: "tls", data: [1]))
+        try cluster.docker(.createSecret(SecretSpec(name: "tls", data: .sealed([1], size: 1))))
         let secret = try #require(cluster.store.secret(named: "tls"))
         try cluster.create()
         try cluster.skep(cluster.update { $0.task.container.image = image })

@@ -1,3 +1,4 @@
+import ClusterSession
 import Basics
 package import Cells
 import Localization
@@ -50,7 +51,9 @@ struct Painter {
         drawCrumbs(in: layout.crumbs)
         drawLesson(in: layout.lesson)
         drawPage(in: layout.content)
-        if isBlind { dimHealthyCells(in: layout.content) }
+        if isBlind || model.cluster?.snapshot.lostContact != nil {
+            dimHealthyCells(in: layout.content)
+        }
         drawTimeline(in: layout.timeline)
         drawFooter()
         drawToasts()

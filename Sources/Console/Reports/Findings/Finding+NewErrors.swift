@@ -11,7 +11,8 @@ extension Finding {
     ) -> Finding? {
         let service = diagnosis.service
         guard let errors = cluster.releaseErrors[service.id], let message = errors.messages.first,
-            errors.isPastStartup, diagnosis.health < .degraded,
+            errors.isPastStartup, diagnosis.restarting == 0, !diagnosis.hasFailedUpdate,
+            diagnosis.counts.present > 0,
             errors.service.spec.task.runsSameContainers(as: service.spec.task)
         else { return nil }
         var finding = Finding(

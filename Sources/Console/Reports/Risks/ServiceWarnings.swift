@@ -38,7 +38,8 @@ struct ServiceWarnings {
     /// Warns if a service that waits for a node would start on one that lacks its volumes.
     private var emptyStart: Risk? {
         guard let service = store.service(outlook.service), service.spec.mode.replicas == 1,
-            leftVolumes.isEmpty, replicas.count == 1, replicas[0].from == nil,
+            !service.isPartlyStarted, leftVolumes.isEmpty, replicas.count == 1,
+            replicas[0].from == nil,
             let node = replicas[0].to.flatMap({ store.node($0) })
         else { return nil }
         let data = DataLocation(of: service, inventories: inventories, in: store, now: store.now)

@@ -42,10 +42,33 @@ package struct SampledTasks: Sendable {
             return Array(sorted.prefix(Self.tasksPerRelease))
         }
         self.service = service
-        old = chosen(canary?.old ?? tasks.filter { !isNew($0) }, prefersOldest: false)
+        old = chosen(
+            canary?.old
+                ?? Self.baseline(
+                    among: tasks.filter { !isNew($0) && hasLog($0) },
+                    of: service,
+                    in: store
+                ),
+            prefersOldest: false
+        )
         let current = canary?.new ?? tasks.filter { isNew($0) && $0.isDesired }
         new = chosen(current, prefersOldest: true)
         if old.isEmpty { return nil }
+    }
+
+    /// Returns the tasks of the last release that has run for an hour, or else of the oldest one.
+    ///
+    /// A restart or a hotfix must not make the errors of a bad release look normal.
+    private static func baseline(among old: [SwarmTask], of service: Service, in store: Store)
+        -> [SwarmTask]
+    {
+        let earlier = old.filter { !$0.spec.value.runsSameContainers(as: service.spec.task) }.sorted
+        { $0.meta.createdAt < $1.meta.createdAt }
+        let proven = earlier.last {
+            ($0.isDead ? store.endTime(of: $0) : store.now) - $0.meta.createdAt >= recentTime
+        }
+        guard let chosen = proven ?? earlier.first(where: { !$0.hasFailed }) else { return old }
+        return earlier.filter { $0.spec.value.runsSameContainers(as: chosen.spec.value) }
     }
 
     /// Returns the services that were released in the last hour, the latest first.
@@ -99,7 +122,8 @@ package struct ErrorSample: Sendable {
         let due = services.flatMap { $0.old + $0.new }.compactMap { task -> (SwarmTask, Moment)? in
             guard let read = reads[task.id] else { return (task, Moment(nanoseconds: .min)) }
             let interval = max(Self.shortestInterval, (now - task.startTime) / 10)
-            let moment = read.moment + min(interval, longest)
+            // Without a first log there is no comparison, so a failed read is repeated sooner.
+            let moment = read.moment + min(interval, logs[task.id] == nil ? longest / 5 : longest)
             return read.isFinal || moment > now ? nil : (task, moment)
         }
         return due.sorted { $0.1 < $1.1 }.map(\.0)

@@ -38,7 +38,7 @@ package struct WhyQuestion: Sendable {
             service = task.serviceID
         } catch {
             guard error.isUnknownTask else { throw error }
-            throw PromptError("no such service, task or node:  \(word)")
+            throw PromptError("no such service, task or node: \(word)")
         }
     }
 

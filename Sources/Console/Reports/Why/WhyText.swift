@@ -150,6 +150,7 @@ extension Description {
     /// Adds the change before a failure, and the likely cause with its own evidence and fixes.
     mutating func add(evidenceOf finding: Finding) {
         if let change = finding.change { field("Changed", change.text) }
+        if finding.kind == .errors, let line = finding.logLine { field("Log", line) }
         guard let origin = finding.origin else { return }
         field("Likely cause", origin.text, .warn)
         for (label, fact) in origin.root.evidence { field("  \(label)", fact) }

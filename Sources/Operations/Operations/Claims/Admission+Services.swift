@@ -52,7 +52,8 @@ extension Admission {
         }
         // A request for one service has its own warning.
         if requester.operation == .deployment, service.spec.isPausedByOperator,
-            effect.spec.isPausedByOperator, !effect.replaced.isEmpty
+            effect.spec.isPausedByOperator, !effect.replaced.isEmpty,
+            effect.spec.withoutMarker.isSameRelease(as: service.userSpec)
         {
             decision.warn(
                 .release,

@@ -28,13 +28,20 @@ extension WriteEffect {
             location.nodes.map({ Set($0).count > 1 }) ?? (store.nodes.count > 1)
         else { return found }
         let start = SlotStart(of: location)
-        if stopsService, start == nil {
+        if stopsService, start != nil, spec.stoppedCount != nil {
+            let text: LocalizedText =
+                "\(service.name): only skep stack start returns each slot to its own volume. Run it before the next deployment."
+            found.append(Hazard(.notable, .data, text))
+        } else if stopsService {
             let text: LocalizedText =
                 "After a stop of \(service.name), Swarm can give a slot the node of another slot, where its volume is empty."
             found.append(Hazard(stopLevel, .data, text, remedy: "Nothing was stopped."))
         } else if startsService ? start?.nextSpec != spec : freesSeveralNodes {
-            let text: LocalizedText =
+            var text: LocalizedText =
                 "\(service.name): Swarm can give a slot the node of another slot, where its volume is empty. Check skep status afterward."
+            if startsService, start != nil, let stack = service.stack {
+                text = "\(text) To prevent that, run skep stack start \(stack) first."
+            }
             found.append(Hazard(service.stoppedCount == nil ? .notable : .harmful, .data, text))
         }
         return found

@@ -52,7 +52,15 @@ package struct ServiceRequest: ChangeRequest {
         var draft = ChangeDraft(subject: service.name, services: [service])
         var spec = service.spec
         switch kind {
-        case .scale(let replicas): draft.scale(service, to: replicas)
+        case .scale(let replicas):
+            let data =
+                service.stoppedCount == replicas
+                ? DataLocation(of: service, in: snapshot.store, now: snapshot.now) : nil
+            if data.flatMap(SlotStart.init) != nil {
+                draft.start(service, in: snapshot)
+            } else {
+                draft.scale(service, to: replicas)
+            }
         case .stop: draft.stop(service)
         case .start: draft.start(service, in: snapshot)
         case .pause: draft.pause(service, by: owner, in: snapshot.store)

@@ -14,7 +14,11 @@ package struct ContainerWait: ClusterOperation {
     }
 
     package var isOver: Bool { stopping.isEmpty }
-    package var status: String { "waiting for \(Amount.list(stopping.map(\.name))) to exit" }
+    package var status: String {
+        isOver
+            ? "the containers have exited"
+            : "waiting for \(Amount.list(stopping.map(\.name))) to exit"
+    }
 
     package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] { [] }
 

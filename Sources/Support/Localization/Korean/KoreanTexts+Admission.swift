@@ -118,5 +118,9 @@ extension KoreanTexts {
             %@ 실행 후 스택 파일에 %@ 추가
         %@: if the registry credentials have changed, Swarm restarts %@ that started with other constraints.
             %@: 레지스트리 자격 증명이 바뀌었다면 스웜이 다른 제약 조건으로 시작된 %@를 재시작합니다.
+        %@ To prevent that, run skep stack start %@ first.
+            %@ 이를 막으려면 먼저 skep stack start %@ 명령을 실행하세요.
+        %@: only skep stack start returns each slot to its own volume. Run it before the next deployment.
+            %@: skep stack start만 각 슬롯을 자신의 볼륨으로 되돌립니다. 다음 배포 전에 실행하세요.
         """#
 }

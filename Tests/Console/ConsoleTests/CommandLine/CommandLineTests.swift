@@ -142,7 +142,7 @@ struct CommandLineTests {
             ("fly", "unknown command fly; search with :help WORD, or press ^a for all commands"),
             (
                 "re",
-                "re is ambiguous: resume, requests, request, rebalance, recover, report, restore"
+                "re is ambiguous: resume, requests, request, rebalance, recover, rehearse, report"
             ),
             ("scale", "usage: scale SERVICE=N"), ("scale nope 3", "service nope not found"),
             ("scale shop 3", "service shop is ambiguous (4 matches found)"),
