@@ -42,10 +42,11 @@ struct WriteEffectTests {
             let service = try cluster.service()
             var spec = service.spec
             Self.change(&spec, in: cluster.store, using: &random)
+            // Only the managers know the ports with which a task has started.
             let effect = WriteEffect(
                 of: service,
                 sending: spec,
-                in: cluster.store,
+                in: cluster.world.store,
                 now: cluster.now
             )
             let before = Set(cluster.running().map(\.id))

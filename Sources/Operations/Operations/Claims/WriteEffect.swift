@@ -28,17 +28,17 @@ package struct WriteEffect: Sendable {
         var updated = Service(id: service.id, spec: spec)
         updated.specVersion = nil
         var dirtiness = TaskDirtiness(service: updated, rules: store.rules)
-        // An engine lists tasks without their endpoints, and any update reruns a job (JOB-6).
-        let replacesAll =
-            spec.mode.isJob
-            || (service.spec.endpoint ?? EndpointSpec()) != (spec.endpoint ?? EndpointSpec())
+        let changesPorts =
+            (service.spec.endpoint ?? EndpointSpec()) != (spec.endpoint ?? EndpointSpec())
         for task in store.tasks(of: service.id)
         where task.isLive && task.isDesired && task.nodeID != nil {
-            if replacesAll || dirtiness.isDirty(task, on: task.nodeID.flatMap { store.node($0) }) {
+            let isMisplaced = task.spec.value.effect(of: spec.task) == .misplaced
+            let isDirty = dirtiness.isDirty(task, on: task.nodeID.flatMap { store.node($0) })
+            // An engine lists tasks without their ports, which Swarm compares only if their constraints
+            // are current (UPD-3). Any update reruns a job (JOB-6).
+            if isDirty || changesPorts && !isMisplaced || spec.mode.isJob {
                 replaced.append(task)
-            } else if task.spec != service.taskSpec || spec.task != service.spec.task,
-                task.spec.value.effect(of: spec.task) == .misplaced
-            {
+            } else if isMisplaced {
                 replacedByLogin.append(task)
             }
         }
