@@ -10,7 +10,9 @@ import Reports
 import SwarmModel
 
 extension ConsoleRun {
-    /// Prepares a tab with a simulated copy of another tab's cluster. Only values pass between the two.
+    /// Prepares a tab with a simulated copy of another tab's cluster.
+    ///
+    /// Only values pass between the two.
     func startCopy(of original: SystemEnvironment, on screen: CursesScreen) async -> Result<
         ConsoleStart, EngineError
     > {

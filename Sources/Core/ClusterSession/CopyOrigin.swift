@@ -7,7 +7,9 @@ package struct CopyOrigin: Sendable {
     package let name: String
     /// When the original's state was read.
     package let takenAt: Moment
-    /// The reports of the original's nodes. A node that did not respond has none.
+    /// The reports of the original's nodes.
+    ///
+    /// A node that did not respond has none.
     package let inventories: [NodeID: NodeInventory]
 
     package init(name: String, takenAt: Moment, inventories: [NodeID: NodeInventory]) {

@@ -44,7 +44,9 @@ extension SwarmTask {
 
     fileprivate var countsAsFailure: Bool { hasFailed && !isEvicted }
 
-    /// Only a change of the service can come between a failure and the next task. Swarm marks a
+    /// Only a change of the service can come between a failure and the next task.
+    ///
+    /// Swarm marks a
     /// failed task for shutdown in the transaction that creates its replacement.
     ///
     /// - Source: swarmkit `manager/orchestrator/restart/restart.go`, `Restart`.

@@ -43,7 +43,9 @@ extension World {
 
     var currentStaleRoutes: StaleRoutes? { staleRoutes.flatMap { now < $0.until ? $0 : nil } }
 
-    /// Lets the load balancers keep their routes for a moment. Call it before a fault takes effect.
+    /// Lets the load balancers keep their routes for a moment.
+    ///
+    /// Call it before a fault takes effect.
     mutating func keepRoutes(losing node: NodeID? = nil) {
         guard rules >= .seventh else { return }
         var routes = currentStaleRoutes ?? StaleRoutes(topology: topology, until: now)

@@ -6,7 +6,9 @@ package import SwarmModel
 import SwarmStore
 
 extension ClusterHost {
-    /// Runs a copy of another cluster in memory. It is built from values, so it cannot reach the original.
+    /// Runs a copy of another cluster in memory.
+    ///
+    /// It is built from values, so it cannot reach the original.
     ///
     /// - Throws: an error if the original's state is unknown.
     package static func open(

@@ -129,7 +129,7 @@ package struct ErrorSample: Sendable {
         return due.sorted { $0.1 < $1.1 }.map(\.0)
     }
 
-    /// Returns the next log to read for a user who is watching the releases.
+    /// Returns the next log to read while a screen shows the releases.
     package func next(in services: [SampledTasks], now: Moment) -> SwarmTask? {
         due(in: services, atLeastEvery: .seconds(15), now: now).first
     }

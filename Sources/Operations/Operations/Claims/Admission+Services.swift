@@ -33,7 +33,7 @@ extension Admission {
         return decision
     }
 
-    /// Warns of each hazard of a write or refuses it, depending on who has asked for it.
+    /// Warns of each hazard of a write or refuses it, depending on the requester.
     private func judge(_ effect: WriteEffect, _ decision: inout Decision) throws(Refusal) {
         let service = effect.service
         for hazard in effect.hazards(with: requester.inventories) {

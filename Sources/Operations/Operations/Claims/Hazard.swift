@@ -1,7 +1,7 @@
 import Localization
 import SwarmModel
 
-/// A risk that follows from a ``WriteEffect``, before it is known who has asked for the write.
+/// A risk that follows from a ``WriteEffect``, whichever command sends the write.
 struct Hazard {
     enum Level {
         /// The user should know, and may well want it.

@@ -34,7 +34,9 @@ package struct SlotStatus: Sendable {
         store.shownSlots(of: service.id).compactMap { Self($0, of: service, in: store, now: now) }
     }
 
-    /// Returns `nil` if the slot has no task. `deleted` has the exits that a ``ShortHistory`` hides.
+    /// Returns `nil` if the slot has no task.
+    ///
+    /// `deleted` has the exits that a ``ShortHistory`` hides.
     init?(_ slot: TaskSlot, of service: Service, deleted: [Exit] = [], in store: Store, now: Moment)
     {
         let tasks = store.tasks(of: service.id, shownIn: slot).filter {
@@ -64,7 +66,9 @@ package struct SlotStatus: Sendable {
         return task.state == .running ? .steady : .starting
     }
 
-    /// A single exit may be a coincidence. A task ends the loop by lasting twice as long as the last.
+    /// A single exit may be a coincidence.
+    ///
+    /// A task ends the loop by lasting twice as long as the last.
     private static func endOfLoop(_ exits: [Exit], of service: Service, in store: Store) -> Moment?
     {
         guard let last = exits.last else { return nil }
