@@ -82,6 +82,7 @@ struct LogsCommandTests {
         let bad = try await deploy("ERROR cannot save", version: 2)
         #expect(bad.ranges(of: "s_web logs new errors: 0 → ").count == 1, "\(bad)")
         #expect(bad.contains("× cannot save"))
-        #expect(try await !deploy("ERROR cannot save", version: 3).contains("new errors"))
+        // A hotfix is compared with the release before the errors began.
+        #expect(try await deploy("ERROR cannot save", version: 3).contains("new errors"))
     }
 }
