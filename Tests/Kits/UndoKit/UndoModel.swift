@@ -57,6 +57,13 @@ package struct UndoModel: Sendable {
             ?? (isKnown || before == after ? nil : .newCombination)
     }
 
+    /// The same model, in which a release has never worked.
+    package func omitting(_ tag: String) -> UndoModel {
+        var model = self
+        model.worked = worked.mapValues { $0.filter { $0 != tag } }
+        return model
+    }
+
     /// Forgets the undone releases, because another undo goes further back.
     package mutating func undo(from before: Stack, to after: Stack) {
         for (name, tag) in before where after[name] != tag {

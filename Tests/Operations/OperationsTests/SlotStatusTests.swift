@@ -1,3 +1,4 @@
+import Localization
 import ClusterSession
 import Basics
 import SwarmModel
@@ -16,6 +17,10 @@ struct SlotStatusTests {
         try #require(
             SlotStatus.all(of: cluster.service(), in: cluster.store, now: cluster.now).first
         )
+    }
+
+    private func history() throws -> ReleaseHistory {
+        ReleaseHistory(of: try cluster.service(), in: cluster.store, now: cluster.now)
     }
 
     private mutating func kill(times: Int) throws {
@@ -70,8 +75,10 @@ struct SlotStatusTests {
             try ServiceDiagnosis(of: cluster.service(), in: cluster.snapshot).updateRemedy
         }
         #expect(try remedy() == .rollBack)
+        #expect(try history().current.outcome == .failed)
         cluster.run(.seconds(40))
         #expect(try remedy() == .resume)
+        #expect(try history().current.outcome == .succeeded)
     }
 
     @Test mutating func `does not undo to a release that never ran`() throws {
@@ -83,8 +90,26 @@ struct SlotStatusTests {
         try scale(to: 1)
         cluster.run(.seconds(30))
 
-        let history = ReleaseHistory(of: try cluster.service(), in: cluster.store, now: cluster.now)
-        #expect(history.previousGood?.spec.task.container.image == "plain:1.0")
+        #expect(try history().previousGood?.spec.task.container.image == "plain:1.0")
+    }
+
+    @Test mutating func `does not abort to a release that never ran`() throws {
+        try cluster.create(replicas: 1)
+        try scale(to: 0)
+        try cluster.skep(cluster.update { $0.task.container.image = "plain:crash" })
+        #expect(try history().stable.spec.task.container.image == "plain:1.0")
+    }
+
+    @Test mutating func `asks before it undoes docker's releases of a stopped service`() throws {
+        try cluster.create(replicas: 1)
+        try scale(to: 0)
+        for image in ["plain:2.0", "plain:3.0"] {
+            try cluster.docker(cluster.update { $0.task.container.image = image })
+            cluster.run(.seconds(10))
+        }
+        #expect(try history().previousGood?.spec.task.container.image == "plain:1.0")
+        let undo = ServiceRequest(.rollback(to: nil), of: try cluster.service().id)
+        #expect(undo.draft(in: cluster.snapshot).rejection?.english.contains("--to 1") == true)
     }
 
     @Test mutating func `does not take a power loss for a crash when it looks for the data`() throws

@@ -21,14 +21,13 @@ struct SequenceCause: Sendable {
         if step.isDocker, step.name != "fix" { return "another client" }
         if step.acceptsDataLoss { return "--accept" }
         if swarm.writers?.isUnavoidable == true { return "Swarm restarted a crashed slot" }
-        guard let preview = step.preview else { return nil }
-
-        var copy = before
-        let json = await InProcessCommand.run(preview, on: &copy, engines: engines).output.drop {
-            $0 != "{"
+        var found = await warnings(ofWriteIn: swarm, engines: engines)
+        if let preview = step.preview {
+            var copy = before
+            let result = await InProcessCommand.run(preview, on: &copy, engines: engines)
+            found += TypedWarning.all(in: result.output.drop { $0 != "{" }.joined())
         }
-        let admitted = await warnings(ofWriteIn: swarm, engines: engines)
-        let hasWarned = (TypedWarning.all(in: json.joined()) + admitted).contains {
+        let hasWarned = found.contains {
             $0.predicts(check, of: SequenceStack.main) && output.contains($0.message)
         }
         return hasWarned ? "typed warning" : nil

@@ -1,3 +1,4 @@
+import ClusterSession
 @testable import Agreement
 import Basics
 import Foundation
@@ -25,6 +26,8 @@ struct SequencePlayer: Sendable {
     private(set) var sequence: ActionSequence
     var swarm: SequenceSwarm
     var releases = UndoModel()
+    /// The tags that other services got in a deployment that Swarm has partly rolled back.
+    private(set) var attempts: [String] = []
     /// The constraints in the user's stack file.
     private(set) var constraints: [String]
     /// Whether an excused harm has lost data, after which nothing is left to judge.
@@ -85,6 +88,9 @@ struct SequencePlayer: Sendable {
         // A script continues as soon as a wait has succeeded.
         let hasWaited = step.waits || [.rotate, .backup, .move, .quickStop].contains(action)
         try await pass(hasWaited && result.code == 0 ? .zero : Self.pause)
+        if action == .deployCrash, swarm.main?.isRolledBackBySwarm == true {
+            attempts.append("\(sequence.actions.count)")
+        }
         if !action.changesRelease { try checkSideEffects(by: action, since: before) }
         return true
     }
@@ -109,7 +115,11 @@ struct SequencePlayer: Sendable {
 
     mutating func pass(_ time: Duration) async throws {
         swarm.run(time)
-        releases.observe(swarm.tags, working: swarm.services.filter { swarm.works($0) }.map(\.name))
+        // A canary that waits for its promotion has not passed its gate, however many tasks it has (G3).
+        let good = swarm.services.filter {
+            swarm.works($0) && ($0.spec.update?.delay ?? .zero) < .seconds(3_600)
+        }
+        releases.observe(swarm.tags, working: good.map(\.name))
         let states = swarm.services.map { service in
             let tasks = swarm.store.tasks(of: service.id).filter(\.isLive).map { task in
                 "\(task.slot):\(task.tag)@\(task.nodeID.flatMap { swarm.store.node($0) }?.displayName ?? "none")"

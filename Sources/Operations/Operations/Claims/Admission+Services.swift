@@ -15,7 +15,10 @@ extension Admission {
             spec = spec.withoutMarker
         }
         if requester.operation != .rollout { try checkClaims(on: service, &spec, &decision) }
-        try judge(WriteEffect(of: service, sending: spec, in: store, now: now), &decision)
+        // The other operations have asked the user about their own risks.
+        if [nil, .deployment].contains(requester.operation) {
+            try judge(WriteEffect(of: service, sending: spec, in: store, now: now), &decision)
+        }
         if requester.operation == nil, !requester.isVerbatim, command.spec != nil {
             adjustToUnfinishedUpdate(of: service, &spec, &decision)
         }

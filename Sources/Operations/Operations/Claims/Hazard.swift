@@ -27,8 +27,6 @@ struct Hazard {
     }
 
     func response(to requester: Requester) -> Response {
-        // The other operations have asked the user about their own risks.
-        guard [nil, .deployment].contains(requester.operation) else { return .ignore }
         // The plan of a deployment lists each job that it runs.
         if cause == .rerun, requester.operation == .deployment { return .ignore }
         let actsLikeDocker = requester.followsDocker || requester.operation == .deployment

@@ -47,10 +47,11 @@ extension WriteEffect {
         return found
     }
 
-    /// Whether a slot is replaced while another one keeps failing, and so leaves its node again and again.
+    /// Whether slots are replaced while one of them does not hold its node, which another can then take.
     private var freesSeveralNodes: Bool {
-        replaced.count > 1
-            && SlotStatus.all(of: service, in: store, now: now).contains { $0.state == .crashing }
+        let slots = SlotStatus.all(of: service, in: store, now: now).filter(\.current.isDesired)
+        return replacesTasks && slots.count > 1
+            && slots.contains { $0.state == .crashing || $0.current.nodeID == nil }
     }
 
     /// Any update reruns a job, and stops its running tasks (OBJ-15, JOB-6).

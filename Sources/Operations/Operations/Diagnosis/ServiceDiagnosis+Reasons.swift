@@ -127,12 +127,7 @@ extension ServiceDiagnosis {
     package var worksAgain: Bool {
         guard update == .paused, runs == nil, !counts.isMissing else { return false }
         if Self.failedTask(ofUpdate: service, in: store)?.hasHitFullDisk == true { return true }
-        let monitor = (service.spec.update ?? .standard).effectiveMonitor
-        let updated = SlotStatus.all(of: service, in: store, now: now).filter {
-            $0.current.isDesired && $0.current.spec.value.effect(of: service.spec.task) != .replaced
-        }
-        return !updated.isEmpty
-            && updated.allSatisfy { $0.hasRecovered && now - $0.current.startTime >= monitor }
+        return SlotStatus.haveRecovered(of: service, in: store, now: now)
     }
 
     /// The remedy for the update, or `nil` if it needs none.

@@ -34,6 +34,16 @@ package struct SlotStatus: Sendable {
         store.shownSlots(of: service.id).compactMap { Self($0, of: service, in: store, now: now) }
     }
 
+    /// Whether each slot with the service's current release has recovered, and outlasted the monitor period.
+    static func haveRecovered(of service: Service, in store: Store, now: Moment) -> Bool {
+        let monitor = (service.spec.update ?? .standard).effectiveMonitor
+        let updated = all(of: service, in: store, now: now).filter {
+            $0.current.isDesired && $0.current.spec.value.effect(of: service.spec.task) != .replaced
+        }
+        return !updated.isEmpty
+            && updated.allSatisfy { $0.hasRecovered && now - $0.current.startTime >= monitor }
+    }
+
     /// Returns `nil` if the slot has no task.
     ///
     /// `deleted` has the exits that a ``ShortHistory`` hides.

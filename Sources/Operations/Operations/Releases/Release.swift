@@ -84,8 +84,10 @@ package struct Release: HistoryEntry, Hashable, Codable, Sendable {
     /// Set if the release began before ``startedAt``, because Swarm has removed its first tasks.
     var isStartLost: Bool?
 
-    /// Whether skep saw the release begin without replicas, and it still had none at its end.
-    var wasAlwaysStopped: Bool { initialSettings?.replicas == 0 && spec.mode.replicas == 0 }
+    /// Whether the service had no replicas when the release began, and none at its end.
+    func wasAlwaysStopped(after previous: Release?) -> Bool {
+        (initialSettings?.replicas ?? previous?.spec.mode.replicas) == 0 && spec.mode.replicas == 0
+    }
 }
 
 /// The parts of a spec that can change without a new release.

@@ -82,7 +82,10 @@ package struct ReleaseBookkeeping: Sendable {
             let isStored =
                 stored?.number == current.number && stored?.outcome == current.outcome
                 && stored?.canary == current.canary
-            if isStored || record.releases.count == 1 { return [] }
+            // A stop removes the tasks, which are the only evidence that the release has run.
+            let startsOrStops =
+                (stored?.spec.mode.replicas == 0) != (current.spec.mode.replicas == 0)
+            if !startsOrStops, isStored || record.releases.count == 1 { return [] }
         }
         return replace(with: record, of: service, in: store)
     }

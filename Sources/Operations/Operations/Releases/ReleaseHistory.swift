@@ -17,6 +17,8 @@ package struct ReleaseHistory: Sendable {
     let currentHealth: ReleaseHealth
     /// Whether the current release has yet to replace all tasks, or to be promoted.
     package let isUnfinished: Bool
+    /// Whether the current release has had no replicas so far.
+    private let hasNeverRun: Bool
     /// The recorded names of the networks that the releases refer to by ID.
     package let networks: [String: String]
 
@@ -34,6 +36,7 @@ package struct ReleaseHistory: Sendable {
         currentHealth = ReleaseHealth(of: current, service, workload, in: store, now: now)
         isUnfinished = currentHealth.hasOtherTasks || service.spec.hasUnpromotedRelease
 
+        hasNeverRun = current.wasAlwaysStopped(after: earlier.last) && !workload.exits
         let ends = releases.dropFirst().map(\.startedAt)
         for (index, release) in earlier.enumerated() {
             if release.outcome != .succeeded, release.outcome != .failed {
@@ -45,13 +48,15 @@ package struct ReleaseHistory: Sendable {
                     in: store,
                     now: now
                 )
-                let neverRan = release.wasAlwaysStopped && health.slots == 0 && !workload.exits
+                let neverRan =
+                    release.wasAlwaysStopped(after: earlier[..<index].last) && health.slots == 0
+                    && !workload.exits
                 earlier[index].outcome = neverRan ? .incomplete : Self.outcome(of: release, health)
             }
             earlier[index].spec = release.spec.adapted(to: service, networks: networks, in: store)
         }
         if current.outcome != .succeeded {
-            current.outcome = currentOutcome(of: service, workload)
+            current.outcome = currentOutcome(of: service, workload, in: store, now: now)
         }
         for index in earlier.indices where earlier[index].restores == nil {
             earlier[index].restores = Self.restoredBySwarm(earlier[index], after: earlier[..<index])
@@ -85,7 +90,7 @@ package struct ReleaseHistory: Sendable {
 
     /// The release to return to if a rollout that starts now is aborted.
     var stable: Release {
-        let isUnproven = isUnfinished && current.restores == nil
+        let isUnproven = (isUnfinished || hasNeverRun) && current.restores == nil
         guard current.outcome == .failed || isUnproven else { return current }
         return previousGood ?? current
     }
@@ -143,9 +148,10 @@ package struct ReleaseHistory: Sendable {
         return last.canary == .open || (last.outcome == .failed && current.outcome != .failed)
     }
 
-    /// Whether the current release runs, so that a wrong rollback would make things worse.
-    func isRunning(in service: Service, _ store: Store, now: Moment) -> Bool {
-        currentHealth.hasRunningTask
+    /// Whether the service works or is stopped, so that a guess can wait for the user's choice.
+    func needsNoRepair(_ service: Service, in store: Store, now: Moment) -> Bool {
+        if service.spec.mode.replicas == 0 { return true }
+        return currentHealth.hasRunningTask
             && ReleaseVerdict(of: service, self, in: store, now: now) != .failing
     }
 
@@ -182,14 +188,22 @@ package struct ReleaseHistory: Sendable {
         return matches.last { ($0.startedAt ?? time) <= time } ?? matches.first { $0.author == nil }
     }
 
-    private func currentOutcome(of service: Service, _ workload: Workload) -> ReleaseOutcome {
+    private func currentOutcome(
+        of service: Service,
+        _ workload: Workload,
+        in store: Store,
+        now: Moment
+    ) -> ReleaseOutcome {
         let health = currentHealth
         let isAlone = !isUnfinished
         let isRollingOut =
             !isAlone || !health.hasRunningTask
             || service.previousSpec?.withoutMarker.isSameRelease(as: current.spec) != true
         if service.updateStatus?.state.isPaused == true, isRollingOut, !workload.exits {
-            return .failed
+            let worksEverywhere =
+                isAlone && health.stableSlots == health.slots
+                && SlotStatus.haveRecovered(of: service, in: store, now: now)
+            return worksEverywhere ? .succeeded : .failed
         }
         let isSettled = health.isConclusive || service.updateStatus?.state.isActive != true
         if isAlone, isSettled, health.isHealthy { return .succeeded }

@@ -95,8 +95,11 @@ package struct ReleaseRecord: Codable, Sendable {
                 author: author,
                 canary: marked.hasUnpromotedRelease ? .open : nil
             )
-        } else if service.spec.canary != nil, marked.canary == nil {
-            releases[releases.count - 1].canary = nil
+        } else {
+            releases[releases.count - 1].spec.mode = spec.mode
+            if service.spec.canary != nil, marked.canary == nil {
+                releases[releases.count - 1].canary = nil
+            }
         }
         while releases.count > Self.maximumReleases || data.count > Self.maximumBytes,
             let oldest = releases.dropLast().firstIndex(where: { $0.number != target?.number })

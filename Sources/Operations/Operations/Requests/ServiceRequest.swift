@@ -295,7 +295,7 @@ extension ChangeDraft {
             guard service.spec.canary == nil,
                 history.mayLackRelease(between: rollback.target, and: history.current)
             else { return }
-            if history.isRunning(in: service, store, now: snapshot.now) {
+            if history.needsNoRepair(service, in: store, now: snapshot.now) {
                 rejection = Rollback.Rejection.uncertainTarget(rollback.target.number).text(
                     service: service.name
                 )

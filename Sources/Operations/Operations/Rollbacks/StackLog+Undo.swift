@@ -236,7 +236,7 @@ extension StackLog {
         }
         let working = services.filter { service in
             rollback.uncertain.contains(service.name)
-                && histories[service.name]?.isRunning(in: service, store, now: now) == true
+                && histories[service.name]?.needsNoRepair(service, in: store, now: now) == true
         }.map(\.name)
         if working.isEmpty, mixed.isEmpty { return rollback }
         let names = Amount.list((working + mixed).uniqued())

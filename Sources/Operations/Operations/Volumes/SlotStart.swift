@@ -19,7 +19,7 @@ struct SlotStart {
             let found = service.isPartlyStarted ? location.record?.homes : location.search().homes,
             let count = service.stoppedCount ?? service.spec.mode.replicas, found.count == count
         else { return nil }
-        let bySlot = found.sorted { $0.slot ?? 0 < $1.slot ?? 0 }
+        let bySlot = found.sorted { ($0.slot ?? 0) < ($1.slot ?? 0) }
         homes = bySlot.map(\.node)
         let eligible = service.userSpec.eligibleNodes(as: service, in: store)
         guard Set(homes).count > 1, eligible.isSuperset(of: homes),
