@@ -48,6 +48,15 @@ extension QuorumReport {
     /// The fixes as a numbered list.
     var steps: [String] { fixes.enumerated().map { "\($0 + 1). \($1)" } }
 
+    /// Prints the report in place of a command's result.
+    func printAsFailure(_ progress: ProgressLine) throws {
+        warn(progress)
+        // Only this format has a schema, by which a script can tell the report from a result.
+        if let output = progress.output, output.format == "json" {
+            try output.print(status, after: progress)
+        }
+    }
+
     /// Prints the report to stderr.
     func warn(_ progress: ProgressLine) {
         for line in ["skep: \(headline)"] + steps { progress.warn(line) }

@@ -1,3 +1,4 @@
+import EngineClient
 import Operations
 import Localization
 import ArgumentParser
@@ -50,7 +51,15 @@ struct WhyCommand: ScriptCommand {
     func run(in console: HostingConsole?) async throws {
         let progress = ProgressLine(output, in: console)
         let start = ContinuousClock.now
-        try await ScriptRun(target: target, progress: progress).run { session in
+        var run = ScriptRun(target: target, progress: progress)
+        run.withoutLeader = { report in
+            try report.printAsFailure(progress)
+            if let manager = report.managers.first(where: { [$0.name, $0.id].contains(name) }) {
+                try await explain(manager, progress)
+            }
+            return .failed
+        }
+        try await run.run { session in
             let snapshot = await session.snapshot()
             var cluster = ClusterState(snapshot, receivedAt: .now)
             if let node = cluster.nodeToExplain(name) {
@@ -87,6 +96,18 @@ struct WhyCommand: ScriptCommand {
                 )
             )
             return .done
+        }
+    }
+
+    /// Without a leader, only the managers are known.
+    private func explain(_ manager: QuorumReport.Member, _ progress: ProgressLine) async throws {
+        let session = try await target.open(progress, needsState: false)
+        progress.show("asking the managers for their state")
+        let plan = await NodeEngines.using(session) { await $0.surveyManagers() }
+        await session.close()
+        progress.end()
+        for member in plan.managers where member.id.description == manager.id {
+            progress.warn("\(member.name): \(RecoveryText.summary(of: member).english)")
         }
     }
 

@@ -106,11 +106,7 @@ struct ScriptRun {
             session = try await target.open(progress, needsState: false)
         } catch AttachError.noLeader(let report) {
             if let withoutLeader { return try await withoutLeader(report) }
-            report.warn(progress)
-            // Only this format has a schema, by which a script can tell the report from a result.
-            if let output = progress.output, output.format == "json" {
-                try output.print(report.status, after: progress)
-            }
+            try report.printAsFailure(progress)
             return .failed
         }
         do {

@@ -1,3 +1,4 @@
+import Foundation
 import Basics
 import ClusterSession
 import EngineClient
@@ -202,6 +203,48 @@ struct RegistryTests {
             ) { text in
                 text.split(separator: "\n").count { $0.hasPrefix(second + " Running") } == 2
             }
+        }
+    }
+
+    @Test(.timeLimit(.minutes(15)))
+    func `a constrained database keeps its task through a backup and new tokens`() async throws {
+        try await Self.withStage { stage in
+            _ = try await stage.registry.push("nginx:latest", as: Self.image)
+            let directory = try ScratchDirectory("tokens")
+            let stack = """
+                version: "3.8"
+                volumes: {data: {}}
+                services:
+                  db:
+                    image: \(Self.image)
+                    volumes: ["data:/data"]
+                    deploy: {placement: {constraints: [node.hostname == node1]}}
+                """
+            try stack.write(
+                toFile: directory.path + "/stack.yml",
+                atomically: true,
+                encoding: .utf8
+            )
+
+            func run(_ command: String, token: String) async throws -> String {
+                try await stage.registry.accept(password: token)
+                let result = try await ShellRun.run(
+                    "cd \(directory.path) && DOCKER_HOST=unix://\(stage.socket) \(command)",
+                    environment: try stage.registry.home(password: token)
+                )
+                try #require(result.code == 0, "\(command): \(result.text)")
+                return try await stage.docker("service ps -q -f desired-state=running shop_db")
+            }
+            let options = "-c stack.yml shop --with-registry-auth"
+            let bySkep = "\(Installed.skep) deploy \(options) --wait"
+            let byDocker = "docker stack deploy --detach=false \(options)"
+
+            _ = try await run(bySkep, token: "first")
+            let backup = "\(Installed.skep) volume backup shop_data -o data.tar"
+            let task = try await run(backup, token: "first")
+            #expect(!task.isEmpty)
+            #expect(try await run(byDocker, token: "second") == task)
+            #expect(try await run(bySkep, token: "third") == task)
         }
     }
 

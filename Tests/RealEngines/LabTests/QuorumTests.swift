@@ -37,6 +37,8 @@ extension LabTests {
             )
             #expect(managers.filter { $0["Status"] == "unreachable" }.map { $0["Name"] } == lost)
         }
+        let why = lab.skep(["why", "m2"])
+        #expect(why.code == 1 && why.errors.contains("m2: unreachable: "), "\(why)")
         let exec = lab.skep(["exec", "survivor.1", "sh", "-c", "echo inside; exit 7"])
         #expect(exec.code == 7 && exec.output == "inside\n", "\(exec)")
 

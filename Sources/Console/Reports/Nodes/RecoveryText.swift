@@ -126,6 +126,11 @@ package struct RecoveryText {
         return text.lines(width: width)
     }
 
+    /// Describes a manager's state in one line.
+    package static func summary(of manager: RecoveryPlan.Member) -> LocalizedText {
+        status(of: manager).0
+    }
+
     private static func status(of manager: RecoveryPlan.Member) -> (LocalizedText, StyleRole) {
         switch manager.state {
         case .hasLeader: ("running, with a leader", .ok)

@@ -31,7 +31,7 @@ struct PrivateRegistry {
             auth: {htpasswd: {realm: test, path: \(path)/passwords}}
             """
         try configuration.write(toFile: path + "/config.yml", atomically: true, encoding: .utf8)
-        try await registry.succeed("htpasswd -nbB ann s3cret >\(path)/passwords")
+        try await registry.accept(password: "s3cret")
         for machine in machines { try await registry.open(machine) }
         return registry
     }
@@ -52,6 +52,13 @@ struct PrivateRegistry {
         guard response.code == 0 else {
             throw LabError(text: "cannot start the registry: \(response.text)")
         }
+    }
+
+    /// Replaces the valid password, as a token expires.
+    ///
+    /// The servers reread the file when it changes.
+    func accept(password: String) async throws {
+        try await succeed("htpasswd -nbB ann \(password) >\(directory.path)/passwords")
     }
 
     /// Kills one machine's registry server.
