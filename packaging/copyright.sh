@@ -17,9 +17,9 @@ for name in swift-argument-parser swift-atomics swift-collections swift-nio; do
 done
 swift=$(dirname "$(dirname "$(realpath "$(command -v swift)")")")
 part "Swift's standard library, Foundation, Dispatch" "$swift/share/swift/LICENSE.txt"
-for package in libc6-dev libncurses-dev libsqlite3-dev libssl-dev libtomlplusplus-dev libyaml-dev libzstd-dev zlib1g-dev; do
-    [ ! -e /usr/share/doc/$package ] || part "$package" "/usr/share/doc/$package/copyright"
-done
+while read -r package; do
+    [ ! -e "/usr/share/doc/$package" ] || part "$package" "/usr/share/doc/$package/copyright"
+done < packaging/bundled.txt
 part "glibc: LGPL 2.1. To link skep with another glibc, run make build in skep's source." \
     /usr/share/common-licenses/LGPL-2.1
 for file in /usr/share/doc/libstdc++-*-dev/copyright; do

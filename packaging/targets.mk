@@ -1,11 +1,11 @@
 # Installation and packaging. The deb and the tarball contain the files that `install` installs.
-.PHONY: install uninstall deb tarball image image-test package-test man completions
+.PHONY: warn-outdated install uninstall deb tarball image image-test package-test man completions
 
 PREFIX ?= /usr/local
 DESTDIR ?=
 VERSION := $(shell sed -n 's/.*static let version = "\(.*\)"/\1/p' Sources/CLI/Skep.swift)
 PACKAGES := .build/packages
-# All packaged files get the commit's timestamp, so that builds are reproducible.
+# All packaged files get the commit's timestamp.
 export SOURCE_DATE_EPOCH ?= $(shell git log -1 --format=%ct 2>/dev/null || date +%s)
 
 # Under sudo, reuse the user's build, because root may not have Swift installed.
@@ -18,16 +18,19 @@ install: $(ROOT_BUILD) ## install skep in PREFIX (default /usr/local), under DES
 uninstall: ## remove the installed files
 	@packaging/install.sh --remove "$(DESTDIR)$(PREFIX)"
 
-deb: build ## build a package for Debian and Ubuntu in .build/packages
+warn-outdated:
+	@packaging/warn-outdated.sh
+
+deb: build warn-outdated ## build a package for Debian and Ubuntu in .build/packages
 	@mkdir -p $(PACKAGES)
 	@packaging/deb.sh $(SKEP) $(VERSION) $(PACKAGES)/skep_$(VERSION)_$$(dpkg --print-architecture).deb
 
-tarball: build ## build a relocatable tarball in .build/packages
+tarball: build warn-outdated ## build a relocatable tarball in .build/packages
 	@mkdir -p $(PACKAGES)
 	@name=skep-$(VERSION)-linux-$$(uname -m); \
 	    packaging/tarball.sh $(SKEP) $$name $(PACKAGES)/$$name.tar.xz; ls -1 $(PACKAGES)/$$name.tar.xz
 
-image: $(ROOT_BUILD) ## build the Docker image skep:VERSION and tag it skep:latest (needs root and debootstrap)
+image: $(ROOT_BUILD) warn-outdated ## build the Docker image skep:VERSION and tag it skep:latest (needs root and debootstrap)
 	@packaging/image.sh $(SKEP) skep:$(VERSION)
 	@docker tag skep:$(VERSION) skep:latest
 
