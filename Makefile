@@ -12,7 +12,7 @@ DATE := $(shell git log -1 --format=%cs 2>/dev/null)
 # Huge pages and a larger malloc cache make the compiler about a tenth faster.
 SWIFT := GLIBC_TUNABLES=glibc.malloc.hugetlb=1:glibc.malloc.tcache_count=4000:glibc.malloc.top_pad=67108864 swift
 # The program, the tests and the tools share this build, because changing flags triggers a full rebuild. skep is linked
-# statically, so that it runs on any Linux. A commit builds the same binary in any directory.
+# statically, so that it runs on any Linux.
 BUILD := SKEP_STATIC=1 SKEP_COMMIT=$(COMMIT) SKEP_DATE=$(DATE) $(SWIFT) build -c release -debug-info-format none \
     -Xcc -ffile-prefix-map=$(CURDIR)=. $(BUILD_FLAGS)
 SWIFT_PATHS := Sources Tests Tools Package.swift
@@ -227,7 +227,7 @@ contract-fuzz: build ## fuzz the API server with requests from docs/dev/openapi.
 
 lint: deps .build/linted ## check the formatting of the Swift sources, and the lab's scripts
 	@shellcheck --severity=warning --external-sources --check-sourced lab/lab.sh lab/fetch.sh \
-	    packaging/image.sh packaging/test-image.sh packaging/release-notes.sh
+	    packaging/image.sh packaging/test-image.sh packaging/release-notes.sh packaging/warn-outdated.sh
 
 # Checks the files that have changed since the last clean run, or all of them if the rules have.
 .build/linted: .swift-format $(shell find $(SWIFT_PATHS) -name '*.swift') | deps
@@ -237,9 +237,10 @@ lint: deps .build/linted ## check the formatting of the Swift sources, and the l
 format: ## format the Swift sources
 	swift format --in-place --recursive --parallel $(SWIFT_PATHS)
 
-golden: deps ## regenerate the golden screens and theme cards, and list the changed files
+golden: build ## regenerate the golden screens, the theme cards and the manual's generated pages, and list the changed files
 	SKEP_GOLDEN=write SKEP_WRITE_GOLDENS=1 $(MAKE) unit SUITE=Console,Theming || true
-	git diff --stat -- Tests
+	SKEP_GOLDEN=write SKEP_BINARY=$(abspath $(SKEP)) $(MAKE) unit SUITE=EndToEnd FILTER=ManualStructureTests
+	git diff --stat -- Tests docs
 
 screens: deps ## compare the golden screens with the last commit, side by side in .build/screens.html
 	@swift run $(BUILD_FLAGS) ScreenReview

@@ -1,6 +1,6 @@
 # The task errors that skep recognizes, with their causes and fixes.
 #
-#   error    The text that people search for, as docs/troubleshooting.md lists it.
+#   error    The text that people search for, as docs/reference/errors.md lists it.
 #   name     The word for `:fault reject NODE NAME`, which injects the first sample. Lesson files depend on it.
 #   match    The error contains one of these phrases. Case matters, and * stands for any text.
 #   with     The error also contains one of these phrases.

@@ -97,13 +97,13 @@ steps:
         one. Find its `update_config`.
 
         Type `:edit stack.yml` to open it in your editor, change the image tag to `v2`, and save. Run
-        `:docker stack deploy -c stack.yml numbers`, then press `5` to watch the rolling update.
+        `:docker stack deploy -c stack.yml numbers` and confirm it. Then press `5` to watch the rolling update.
       ko: |
         `numbers` 스택은 `stack.yml`로 배포했습니다. `:ls`로 파일 목록을,
         `:cat stack.yml`로 내용을 보고 `update_config`를 찾으세요.
 
         `:edit stack.yml`로 편집기를 열어 이미지 태그를 `v2`로 바꾸고 저장하세요.
-        `:docker stack deploy -c stack.yml numbers`를 실행한 뒤 `5`를 눌러 롤링
+        `:docker stack deploy -c stack.yml numbers`를 실행하고 확인한 뒤 `5`를 눌러 롤링
         업데이트를 지켜보세요.
     goal:
       - tasks: 6

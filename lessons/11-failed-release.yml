@@ -126,14 +126,14 @@ steps:
         Version 5 passed its tests, but it fails after a few requests. `failure_action` in `update_config` decides
         what Swarm does then.
 
-        Use `:edit stack.yml` to change only the image tag, to `v5`. Run `:docker stack deploy -c stack.yml numbers`,
-        then press `5` and watch.
+        Use `:edit stack.yml` to change only the image tag, to `v5`. Run `:docker stack deploy -c stack.yml numbers`
+        and confirm it. Then press `5` and watch.
       ko: |
         버전 5는 테스트를 통과했지만 요청을 몇 번 받으면 고장 납니다. 그때 스웜이 할 일은
         `update_config`의 `failure_action`이 정합니다.
 
         `:edit stack.yml`로 이미지 태그만 `v5`로 바꾸세요.
-        `:docker stack deploy -c stack.yml numbers`를 실행한 뒤 `5`를 누르고
+        `:docker stack deploy -c stack.yml numbers`를 실행하고 확인한 뒤 `5`를 누르고
         지켜보세요.
     goal:
       - service: numbers_numbers-api

@@ -15,8 +15,8 @@ struct DemoCommand: AsyncParsableCommand {
             simulated, and so are the external networks, secrets, configs and node labels that \
             it needs.
 
-            Quitting with :q discards the cluster, unless you keep it with --state. If skep is \
-            killed, the next demo resumes the cluster.
+            Quitting with :q or Ctrl-C discards the cluster, unless you keep it with --state. If \
+            skep is killed, the next demo resumes the cluster.
 
             Examples:
               skep demo

@@ -34,12 +34,12 @@ extension SystemEnvironment {
         // The editor variable can include options, so let the shell parse it.
         await screen.runOutside { code.set(Foreground.run(editor + " \"$1\"", path)) }
         guard code.value == 0 else {
-            return .failure(
-                EngineError(
-                    status: 500,
-                    message: "\(editor) exited with code \(code.value), so no changes were applied"
-                )
-            )
+            // A shell exits with 127 if it cannot find a command.
+            let message =
+                code.value == 127
+                ? "the editor \(editor) is not installed: set VISUAL or EDITOR to another one"
+                : "\(editor) exited with code \(code.value), so no changes were applied"
+            return .failure(EngineError(status: 500, message: message))
         }
         guard let data = FileManager.default.contents(atPath: path) else {
             return .failure(EngineError(status: 500, message: "\(path) no longer exists"))

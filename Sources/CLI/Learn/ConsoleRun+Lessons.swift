@@ -1,3 +1,4 @@
+import ClusterSession
 import Console
 import ConsoleLoop
 import Curses
@@ -60,6 +61,9 @@ extension ConsoleRun {
         // The requested step may be out of range.
         let step = max(0, min(step, lesson.steps.count - 1))
         let stage = try await LessonStage.open(lesson, step: step, directory: directory, seat: seat)
+        if options.cluster.speed != 1 {
+            try await stage.host.setClock(ClockState(speed: options.cluster.speed))
+        }
         let serving: Serving?
         await lessonServer?.close()
         do {

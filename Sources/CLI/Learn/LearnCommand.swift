@@ -17,7 +17,8 @@ struct LearnCommand: AsyncParsableCommand {
         discussion: """
             Each lesson runs on its own simulated cluster. Without an argument, this command \
             opens a lesson picker, or prints the lessons if the output is not a terminal. Open a \
-            lesson by number, name or file. To write your own, see docs/lesson-files.md.
+            lesson by number, name or file. To write your own, see \
+            docs/reference/lesson-files.md.
 
             For lessons in Korean (한국어), run `LANG=ko_KR.UTF-8 skep learn`, or set \
             `language: ko` in the configuration.

@@ -33,7 +33,7 @@ struct LessonWriter {
         var lines = [
             """
             # A lesson that starts from the cluster \(snapshot.source.name). See \
-            docs/lesson-files.md for the format.
+            docs/reference/lesson-files.md for the format.
             """,
             "title: {en: A title}", "about: {en: One sentence about it.}", "start:", "  nodes:",
         ]

@@ -4,7 +4,7 @@ import ArgumentParser
 
 /// The exit codes of non-interactive commands.
 ///
-/// The values are a stable interface, documented in `docs/commands.md`.
+/// The values are a stable interface, documented in `docs/reference/commands.md`.
 enum SkepExitCode: Int32 {
     case done = 0
     /// The operation failed or was rejected.

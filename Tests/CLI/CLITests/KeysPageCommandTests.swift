@@ -5,7 +5,7 @@ import Testing
 /// Gives each docker command in the list of keys to the installed docker CLI.
 struct KeysPageCommandTests {
     @Test func `docker's parser accepts every docker command in the list of keys`() async throws {
-        let page = URL(filePath: #filePath).appending(path: "../../../../docs/keys.md")
+        let page = URL(filePath: #filePath).appending(path: "../../../../docs/reference/keys.md")
         let text = try String(contentsOf: page.standardized, encoding: .utf8)
         let lines = text.matches(of: /`docker ([a-z][^`]*)`/).map { String($0.1) }
         #expect(lines.count > 100)

@@ -70,7 +70,7 @@ struct QuietGuestTests {
     @Test func `the manual and the help list every kind of request`() async throws {
         let kinds = try await requests(with: "")
         #expect(kinds.isSuperset(of: ["GET", "POST /containers/ID/exec"]))
-        let page = URL(filePath: #filePath).appending(path: "../../../../docs/nodes.md")
+        let page = URL(filePath: #filePath).appending(path: "../../../../docs/reference/nodes.md")
             .standardized
         let manual = try String(contentsOf: page, encoding: .utf8)
         for kind in kinds {

@@ -147,7 +147,7 @@ struct WhatIfQuestionTests {
                 + "SERVICE IMAGE"
         ),
         ("deploy shop.yml shop", "what-if does not support deployments; use skep plan instead"),
-        ("services", "whatif needs a command that makes a change, such as whatif drain NODE"),
+        ("services", "what-if needs a command that makes a change, such as what-if drain NODE"),
     ])
     func `rejects an invalid question with an explanation`(_ line: String, _ message: String) throws
     {

@@ -14,6 +14,8 @@ struct CommandDescription: Decodable {
     }
 
     let commandName: String
+    let abstract: String?
+    let shouldDisplay: Bool?
     let aliases: [String]?
     let subcommands: [CommandDescription]?
     let arguments: [Argument]?

@@ -22,5 +22,18 @@ extension EndToEndTests {
             try skep.see("numbers-api:v1", "numbers-api:v2")
             try skep.leave()
         }
+
+        @Test func `a missing editor names the variables that choose another`() throws {
+            let home = try Home()
+            let skep = try Skep.start(
+                ["learn", "releases"],
+                in: home,
+                changes: ["VISUAL": "nosuch"]
+            )
+            try skep.see("step 1 of 3")
+            try skep.command("edit stack.yml")
+            try skep.see("set VISUAL or EDITOR")
+            try skep.leave()
+        }
     }
 }

@@ -20,11 +20,15 @@ enum Manual {
 
     /// Returns the user documentation pages, except the generated key reference.
     static func pages() throws -> [String] {
-        let docs = try FileManager.default.contentsOfDirectory(
-            atPath: root.appending(path: "docs").path
+        let reference = try pages(in: "docs/reference").filter { !$0.hasSuffix("/keys.md") }
+        return try ["README.md", "stacks/README.md"] + pages(in: "docs") + reference
+    }
+
+    static func pages(in directory: String) throws -> [String] {
+        let names = try FileManager.default.contentsOfDirectory(
+            atPath: root.appending(path: directory).path
         )
-        return ["README.md", "stacks/README.md"]
-            + docs.filter { $0.hasSuffix(".md") && $0 != "keys.md" }.sorted().map { "docs/\($0)" }
+        return names.filter { $0.hasSuffix(".md") }.sorted().map { "\(directory)/\($0)" }
     }
 
     static func text(of page: String) throws -> String {

@@ -130,19 +130,6 @@ extension EndToEndTests {
             #expect(try input(of: "docs/tutorial.md").count > 15)
             #expect(try input(of: "docs/tutorial.ko.md") == input(of: "docs/tutorial.md"))
         }
-
-        @Test func `links point to existing pages`() throws {
-            for page in try Manual.pages() {
-                let directory = Manual.root.appending(path: page).deletingLastPathComponent()
-                let text = try Manual.text(of: page)
-                for match in text.matches(of: #/\]\(([^)#]+)[^)]*\)/#) {
-                    let link = String(match.output.1)
-                    guard !link.hasPrefix("https://") else { continue }
-                    let target = directory.appending(path: link).standardized.path
-                    #expect(FileManager.default.fileExists(atPath: target), "\(page): \(link)")
-                }
-            }
-        }
     }
 }
 

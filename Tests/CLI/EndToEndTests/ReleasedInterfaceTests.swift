@@ -30,7 +30,8 @@ extension EndToEndTests {
         }
 
         private func page(_ name: String) throws -> String {
-            let path = Self.directory.appending(path: "../../../../docs/\(name)").standardized
+            let path = Self.directory.appending(path: "../../../../docs/reference/\(name)")
+                .standardized
             return try String(contentsOf: path, encoding: .utf8)
         }
 

@@ -3,17 +3,16 @@ import Localization
 @testable import Console
 
 extension KeyDocs {
-    /// The contents of `docs/keys.md`.
+    /// The contents of `docs/reference/keys.md`.
     static var markdown: String {
         var text = """
             # Keys and commands
 
-            This page is generated from the console's list of actions. A test checks that it is \
-            up to date.
+            `make golden` generates this page from the console's list of actions. The \
+            [key sheet](../key-sheet.md) has the main keys.
 
-            Every change to the cluster opens a [confirmation dialog](console.md#preview-and-confirm-changes).
-
-            - `▲` marks an action that changes the cluster. `✗` marks an irreversible action.
+            - `▲` marks an action that changes the cluster, and `✗` an irreversible one. These open a \
+            [dialog](../main-actions.md#read-the-dialog), except on the page of a running drain or rebalance.
             - An uppercase letter means Shift: `M` is Shift-M. `^d` is Ctrl-D.
             - To rebind an action, add its ID under `keys:` in the configuration file.
 
@@ -25,18 +24,32 @@ extension KeyDocs {
     private static func section(_ context: KeyGroup) -> String {
         let actions = ActionRegistry.all.filter { $0.contexts.first == context }
         guard !actions.isEmpty else { return "" }
-        var text =
-            """
-            \n## \(heading(of: context))\n\n| Keys | Action | Shell equivalent | ID \
-            |\n|---|---|---|---|\n
-            """
-        for action in actions {
+        let rows = actions.map { action in
             let keys = action.keys.map { "`\($0.description)`" }.joined(separator: " ")
-            text +=
-                "| \(cell(keys)) | \(action.title)\(mark(of: action)) | \(code(action.docker)) "
-                + "| `\(action.id)` |\n"
+            let title = action.title.english + mark(of: action) + otherScreens(of: action)
+            return [cell(keys), cell(title), code(action.docker), code(action.id)]
         }
-        return text
+        return "\n## \(heading(of: context))\n\n"
+            + table(["Keys", "Action", "Shell equivalent", "ID"], rows)
+    }
+
+    /// Names the screens on which an action also works, because it has only one row.
+    private static func otherScreens(of action: Action) -> String {
+        let titles = action.contexts.dropFirst().map(\.title).filter {
+            $0 != action.contexts[0].title
+        }
+        let unique = Set(titles).sorted()
+        return unique.isEmpty ? "" : " (also in: \(unique.joined(separator: ", ")))"
+    }
+
+    /// Omits the columns that are empty.
+    private static func table(_ titles: [String], _ rows: [[String]]) -> String {
+        let used = titles.indices.filter { column in rows.contains { !$0[column].isEmpty } }
+        let lines = ([titles] + rows).map { row in
+            "| " + used.map { row[$0] }.joined(separator: " | ") + " |\n"
+        }
+        return lines[0] + String(repeating: "|---", count: used.count) + "|\n"
+            + lines.dropFirst().joined()
     }
 
     private static func heading(of context: KeyGroup) -> String {
@@ -57,24 +70,18 @@ extension KeyDocs {
     }
 
     private static var commands: String {
-        var text = """
-
-            ## Commands
-
-            Press `:` to type a command. You can shorten a command or an object name to any \
-            unique prefix.
-            Tab completes both.
-
-            | Command | Description | Shell equivalent |
-            |---|---|---|
-
-            """
-        for command in CommandRegistry.all {
-            text += "| \(code(command.syntax)) | \(command.summary) | \(code(command.docker)) |\n"
+        let rows = CommandRegistry.all.sorted { $0.syntax < $1.syntax }.map { command in
+            let names = ([command.name] + command.aliases).filter {
+                !command.shownUsage.hasPrefix($0 + " ") && $0 != command.shownUsage
+            }
+            let others = names.isEmpty ? "" : " (also \(names.map(code).joined(separator: ", ")))"
+            return [
+                code(command.syntax), cell(command.summary.english) + others, code(command.docker),
+            ]
         }
-        text += "\nThese earlier names keep working.\n\n| Earlier name | Name |\n|---|---|\n"
-        for name in SharedName.all { text += "| \(code(name.command)) | \(code(name.text)) |\n" }
-        return text
+        return
+            "\n## Commands\n\nPress `:` to type a command. Its other names are in parentheses.\n\n"
+            + table(["Command", "Description", "Shell equivalent"], rows)
     }
 
     private static func code(_ text: String) -> String { text.isEmpty ? "" : cell("`\(text)`") }

@@ -15,7 +15,7 @@ enum ForecastCommands {
     static let all: [Command] = [
         Command(
             "whatif COMMAND …",
-            "forecast the result of a command without running it, such as whatif drain node2",
+            "forecast the result of a command without running it, such as what-if drain node2",
             arguments: [.arguments(verbs), .text],
             counts: 1...20,
             takesOptions: true

@@ -208,7 +208,7 @@ extension ConsoleModel {
             )
         default:
             throw PromptError(
-                "whatif needs a command that makes a change, such as whatif drain NODE"
+                "what-if needs a command that makes a change, such as what-if drain NODE"
             )
         }
     }

@@ -73,7 +73,7 @@ enum ServiceActions {
         ) { .serviceLabels($0) },
         change(
             "service.force",
-            "Force update: replace every task",
+            "Restart: replace every task",
             "restart",
             .character("r"),
             "docker service update --force SERVICE"

@@ -26,7 +26,7 @@ struct Hints: Hashable, Sendable {
             return switch self {
             case .open: "\(key) opens the selected item"
             case .back: "\(key) goes back"
-            case .help: "\(key) lists all keys of this screen"
+            case .help: "\(key) lists the main keys of this screen"
             case .command: "\(key) opens the command line; tab completes"
             case .filter: "\(key) filters the table"
             case .menu: "\(key) lists the available actions"

@@ -8,8 +8,8 @@ extension KoreanTexts {
             실행 확인
         apply
             실행
-        forecast the result of a command without running it, such as whatif drain node2
-            whatif drain node2처럼 명령의 결과만 예측, 실행하지 않음
+        forecast the result of a command without running it, such as what-if drain node2
+            what-if drain node2처럼 명령의 결과만 예측, 실행하지 않음
         drain a node, starting replacements first, N per service at a time; or show progress
             노드 비우기, 서비스마다 N개씩 대체 태스크 먼저, 진행 중이면 보여 줌
         READY
@@ -158,8 +158,8 @@ extension KoreanTexts {
             다른 노드와 조건이 같아 번갈아 선택
         REASON
             이유
-        whatif needs a command that makes a change, such as whatif drain NODE
-            whatif는 whatif drain NODE 같은 변경 명령만 예측합니다
+        what-if needs a command that makes a change, such as what-if drain NODE
+            what-if는 what-if drain NODE 같은 변경 명령만 예측합니다
         nothing to forecast: add the missing value to the command
             예측할 내용이 없습니다. 수량이나 대상을 입력하세요
         forecasts are not available in the history: press F8 to return to the present

@@ -12,8 +12,8 @@ extension KoreanTexts {
             레플리카 수가 없는 서비스입니다
         Set an environment variable
             환경 변수
-        Force update: replace every task
-            강제 업데이트: 모든 태스크 교체
+        Restart: replace every task
+            재시작: 모든 태스크 교체
         Resume a paused update
             멈춘 업데이트 재개
         the service has no paused update

@@ -12,8 +12,8 @@ extension KoreanTexts {
             %@{으로} 선택한 항목을 엽니다
         %@ goes back
             %@{으로} 이전 화면에 돌아갑니다
-        %@ lists all keys of this screen
-            %@{으로} 이 화면의 모든 키를 봅니다
+        %@ lists the main keys of this screen
+            %@{으로} 이 화면의 주요 키를 봅니다
         %@ opens the command line; tab completes
             %@ 뒤에 명령을 입력하고 tab으로 완성합니다
         %@ filters the table

@@ -4,7 +4,7 @@ import DockerCommands
 import SwarmModel
 import YAMLText
 
-/// Parses lessons from YAML in the format described in `docs/lesson-files.md`.
+/// Parses lessons from YAML in the format described in `docs/reference/lesson-files.md`.
 package struct LessonFile {
     /// Reads a file that a lesson refers to, by its path relative to the lesson's directory.
     package typealias Reading = (String) throws(UnreadableLessonFile) -> String

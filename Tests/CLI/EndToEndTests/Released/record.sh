@@ -20,7 +20,7 @@ skep --experimental-dump-help | jq -r '
     | $path, (.arguments[]?.names[]? | "\($path) \(if .kind == "long" then "--" else "-" end)\(.name)")' |
     sort -u > flags.txt
 skep config keys | cut -d ' ' -f 1 | sort -u > actions.txt
-sed -n '/^## Commands/,$p' "$checkout/docs/keys.md" | grep -oP '^\| `\K(stack rm|[a-z-]+)' | sort -u > commands.txt
+sed -n '/^## Commands/,$p' "$(find "$checkout/docs" -name keys.md)" | grep -oP '^\| `\K(stack rm|[a-z-]+)' | sort -u > commands.txt
 sed -n '/^enum ColumnID/,/^}/s/^    case //p' "$(git -C "$checkout" grep -l 'enum ColumnID' Sources | sed "s|^|$checkout/|")" |
     sed 's/.* = "\(.*\)"/\1/; s/, /\n/g' | sort > columns.txt
 awk '/^  \//{ path = $1; sub(/:$/, "", path) } /^    (get|put|post|delete|head):$/{ sub(/:/, ""); print toupper($1), path }' \

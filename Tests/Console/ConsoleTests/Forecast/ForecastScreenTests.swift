@@ -289,12 +289,12 @@ struct ForecastScreenTests {
 
     @Test(arguments: [
         ("whatif", "usage: what-if COMMAND"),
-        ("whatif nodes", "whatif needs a command that makes a change"),
+        ("whatif nodes", "what-if needs a command that makes a change"),
         ("whatif drain node9", "node node9 not found"),
         ("whatif scale shop_web", "nothing to forecast"),
         ("whatif lock on", "No forecast: this change does not affect tasks or managers."),
         ("whatif edit service shop_web", "use edit without whatif"),
-        ("whatif whatif drain node2", "whatif needs a command that makes a change"),
+        ("whatif whatif drain node2", "what-if needs a command that makes a change"),
         ("whatif kill node2,node9", "task node2,node9 not found"),
         ("why nobody", "task nobody not found"),
     ])

@@ -117,7 +117,7 @@ struct ActionRegistryTests {
     }
 
     @Test func `the key reference in the docs is up to date`() throws {
-        let page = Golden.root.appending(path: "docs/keys.md")
+        let page = Golden.root.appending(path: "docs/reference/keys.md")
         if ProcessInfo.processInfo.environment["SKEP_GOLDEN"] == "write" {
             try KeyDocs.markdown.write(to: page, atomically: true, encoding: .utf8)
         }
