@@ -30,6 +30,21 @@ extension Store {
         }
         return run.reversed()
     }
+
+    /// Whether a task that Swarm has stopped had recovered from the failures before it.
+    ///
+    /// An engine no longer reports when such a task started, so its lifetime includes its start.
+    package func hasOutlasted(_ failures: [SwarmTask], _ task: SwarmTask) -> Bool {
+        // Elections rewrite a task's other timestamps.
+        func lifetime(_ task: SwarmTask) -> Duration {
+            let starts = tasks(of: task.serviceID, in: task.slotKey).map(\.meta.createdAt)
+            let end = starts.filter { $0 > task.meta.createdAt }.min()
+            return end.map { $0 - task.meta.createdAt } ?? .zero
+        }
+        let longest = failures.map(lifetime).max() ?? .zero
+        let needed = min(Self.recoveryTime, max(.seconds(60), longest * 2))
+        return task.state == .shutdown && task.status.container != nil && lifetime(task) >= needed
+    }
 }
 
 extension SwarmTask {

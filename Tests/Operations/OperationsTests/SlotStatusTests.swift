@@ -112,6 +112,41 @@ struct SlotStatusTests {
         #expect(undo.draft(in: cluster.snapshot).rejection?.english.contains("--to 1") == true)
     }
 
+    @Test mutating func `is unsure of a release that it has only seen without replicas`() throws {
+        try cluster.create(replicas: 1)
+        try cluster.skep(cluster.update { $0.task.container.image = "plain:2.0" })
+        cluster.run(.seconds(30))
+        try cluster.docker(cluster.update { $0.mode = .replicated(replicas: 0) })
+        for image in ["plain:3.0", "plain:4.0"] {
+            cluster.run(.seconds(20))
+            try cluster.docker(cluster.update { $0.task.container.image = image })
+        }
+        let history = try history()
+        #expect(
+            history.mayLackRelease(
+                between: try #require(history.previousGood),
+                and: history.current
+            )
+        )
+    }
+
+    @Test mutating func `takes a stopped task that outlasted its slot's failures as a recovery`()
+        throws
+    {
+        try cluster.create(replicas: 1)
+        try kill(times: 2)
+        cluster.run(.seconds(400))
+        try cluster.docker(cluster.update { $0.task.container.image = "plain:2.0" })
+        cluster.run(.seconds(20))
+        try cluster.docker(cluster.update { $0.task.container.image = "plain:3.0" })
+        cluster.run(.seconds(30))
+        let stopped = try cluster.store.tasks(of: cluster.service().id).filter {
+            $0.state == .shutdown
+        }
+        let failed = try cluster.store.tasks(of: cluster.service().id).filter(\.hasFailed)
+        #expect(stopped.map { cluster.store.hasOutlasted(failed, $0) } == [true, false])
+    }
+
     @Test mutating func `does not take a power loss for a crash when it looks for the data`() throws
     {
         try cluster.create(replicas: 1) {

@@ -89,7 +89,7 @@ struct SequencePlayer: Sendable {
         let hasWaited = step.waits || [.rotate, .backup, .move, .quickStop].contains(action)
         try await pass(hasWaited && result.code == 0 ? .zero : Self.pause)
         if action == .deployCrash, swarm.main?.isRolledBackBySwarm == true {
-            attempts.append("\(sequence.actions.count)")
+            attempts.append(newTag)
         }
         if !action.changesRelease { try checkSideEffects(by: action, since: before) }
         return true
@@ -144,6 +144,9 @@ struct SequencePlayer: Sendable {
 
     // MARK: - Command lines
 
+    /// The image tag that the current action releases.
+    private var newTag: String { "\(sequence.actions.count + 1)" }
+
     /// A safe drain of the only manager would always be refused.
     private var usedWorker: Node? {
         let tasks = swarm.main.map { swarm.serving($0) } ?? []
@@ -158,7 +161,7 @@ struct SequencePlayer: Sendable {
 
     private func step(for action: SequenceAction) throws -> SequenceStep {
         let (name, main) = (action.rawValue, SequenceStack.main)
-        let newTag = "\(sequence.actions.count + 1)"
+
         let tag = action.crashes ? "crash" : newTag
         let image = "\(stack.repository):\(tag)"
         let node = usedWorker?.displayName ?? stack.home

@@ -87,17 +87,29 @@ struct ObservedContainers: Sendable {
         }
     }
 
-    /// The failures of a service's current containers that do not lead to any of its current tasks.
+    /// The failures that a service has left behind.
+    ///
+    /// For its current containers, these lead to none of its current tasks. For earlier ones, a later task outlasted them.
     private static func oldFailures(of service: Service, in store: Store, at now: Moment) -> Set<
         TaskID
     > {
-        let failed = store.tasks(of: service.id).filter {
-            $0.hasFailed && $0.spec.value.container == service.spec.task.container
+        let failed = Dictionary(
+            grouping: store.tasks(of: service.id).filter(\.hasFailed),
+            by: \.slotKey
+        )
+        var old: Set<TaskID> = []
+        for (key, failures) in failed {
+            let slot = store.tasks(of: service.id, in: key)
+            let present = store.presentFailures(in: slot, now: now).map(\.id)
+            for failure in failures where !present.contains(failure.id) {
+                let container = failure.spec.value.container
+                let last = slot.last { $0.spec.value.container == container } ?? failure
+                if container == service.spec.task.container || store.hasOutlasted([failure], last) {
+                    old.insert(failure.id)
+                }
+            }
         }
-        let present = Set(failed.map(\.slotKey)).flatMap {
-            store.presentFailures(in: store.tasks(of: service.id, in: $0), now: now)
-        }
-        return Set(failed.map(\.id)).subtracting(present.map(\.id))
+        return old
     }
 
     /// Returns when a task may start after its predecessor has ended: at once, or after the restart

@@ -98,24 +98,35 @@ extension Admission {
     }
 
     private func needsPin(_ spec: ServiceSpec, replacing service: Service, starts: Bool) -> Bool {
-        switch requester.operation {
-        case nil, .deployment: break
-        case .rollout where service.spec.marker?.kind.isUpdate == true: break
-        default: return false
-        }
-        if requester.accepted.accepts(.data, service: service.name, node: service.stack ?? "") {
-            return false
-        }
+        guard protectsData(of: service) else { return false }
+        return starts || keepsPin(of: service, in: spec) || canMove(service, with: spec)
+    }
+
+    private func protectsData(of service: Service) -> Bool {
+        // The other operations add their own pins.
+        let supervisesUpdate =
+            requester.operation == .rollout && service.spec.marker?.kind.isUpdate == true
+        let addsPins = [nil, .deployment].contains(requester.operation) || supervisesUpdate
+        let isAccepted = requester.accepted.accepts(
+            .data,
+            service: service.name,
+            node: service.stack ?? ""
+        )
         // An earlier release lacks a label that the user has added since.
-        if service.spec.hasDisposableData { return false }
-        if VolumePin.isPart(of: service.spec) {
-            let hasEnded =
-                store.hasLeftoverMarker(service)
-                || RolloutSupervisor.isComplete(service, in: store, now: now)
-            if spec.marker != nil || !hasEnded { return true }
-        }
-        if starts { return true }
-        return (spec.hasVolumes || spec.task.container.runsDatabase) && !requester.followsDocker
+        return addsPins && !isAccepted && !service.spec.hasDisposableData
+    }
+
+    /// Whether the update that added a pin continues.
+    private func keepsPin(of service: Service, in spec: ServiceSpec) -> Bool {
+        guard VolumePin.isPart(of: service.spec) else { return false }
+        let hasEnded =
+            store.hasLeftoverMarker(service)
+            || RolloutSupervisor.isComplete(service, in: store, now: now)
+        return spec.marker != nil || !hasEnded
+    }
+
+    private func canMove(_ service: Service, with spec: ServiceSpec) -> Bool {
+        (spec.hasVolumes || spec.task.container.runsDatabase) && !requester.followsDocker
             && WriteEffect(of: service, sending: spec.withoutMarker, in: store, now: now)
                 .replacesTasks
     }

@@ -42,7 +42,15 @@ extension WriteEffect {
             if startsService, start != nil, let stack = service.stack {
                 text = "\(text) To prevent that, run skep stack start \(stack) first."
             }
-            found.append(Hazard(service.stoppedCount == nil ? .notable : .harmful, .data, text))
+            let level: Hazard.Level = service.stoppedCount == nil ? .notable : .harmful
+            found.append(
+                Hazard(
+                    level,
+                    .data,
+                    text,
+                    remedy: "If a node with its data is drained or down, make it available first."
+                )
+            )
         }
         return found
     }

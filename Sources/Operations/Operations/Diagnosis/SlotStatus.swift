@@ -26,22 +26,22 @@ package struct SlotStatus: Sendable {
     package let failures: [SwarmTask]
     /// When the slot stops counting as restarting, if its tasks keep exiting soon after they start.
     let restartingUntil: Moment?
-    /// Whether the current task runs, and has lasted twice as long as the one that failed before it.
-    let hasRecovered: Bool
+    /// How long the task lasted that failed before the current one.
+    private let lastRun: Duration
 
     /// Returns the slots that a service has now, in O(tasks of the service).
     package static func all(of service: Service, in store: Store, now: Moment) -> [SlotStatus] {
         store.shownSlots(of: service.id).compactMap { Self($0, of: service, in: store, now: now) }
     }
 
-    /// Whether each slot with the service's current release has recovered, and outlasted the monitor period.
+    /// Whether each slot with the service's current release has recovered.
     static func haveRecovered(of service: Service, in store: Store, now: Moment) -> Bool {
         let monitor = (service.spec.update ?? .standard).effectiveMonitor
         let updated = all(of: service, in: store, now: now).filter {
             $0.current.isDesired && $0.current.spec.value.effect(of: service.spec.task) != .replaced
         }
         return !updated.isEmpty
-            && updated.allSatisfy { $0.hasRecovered && now - $0.current.startTime >= monitor }
+            && updated.allSatisfy { $0.hasRecovered(for: monitor, now: now) }
     }
 
     /// Returns `nil` if the slot has no task.
@@ -64,8 +64,12 @@ package struct SlotStatus: Sendable {
         let isRestarting = restartingUntil.map { $0 > now } ?? false
         let keepsFailing = failures.count > 1 && current.state != .running && current.isDesired
         state = Self.state(of: current, isCrashing: isRestarting || keepsFailing)
-        let lastRun = exits.last.map { min($0.ended - $0.created, Store.recoveryTime) } ?? .zero
-        hasRecovered = state == .steady && now - current.startTime >= lastRun * 2
+        lastRun = exits.last.map { min($0.ended - $0.created, Store.recoveryTime) } ?? .zero
+    }
+
+    /// Whether the current task has run for the monitor period, and twice as long as the one before it.
+    func hasRecovered(for monitor: Duration, now: Moment) -> Bool {
+        state == .steady && now - current.startTime >= max(monitor, lastRun * 2)
     }
 
     private static func state(of task: SwarmTask, isCrashing: Bool) -> State {

@@ -106,7 +106,13 @@ struct ReleaseHealth {
         let crashes = tasks.count { isFailure($0) && $0.state != .rejected }
         slots += 1
         hasRunningTask = hasRunningTask || tasks.contains { $0.state == .running }
-        if tasks.contains(where: { isStable($0, crashes, monitor: monitor, now: now) }) {
+        let hasRecovered =
+            status?.hasRecovered(for: monitor, now: now) ?? tasks.last.map {
+                store.hasOutlasted(tasks.filter(isFailure), $0)
+            } ?? false
+        if hasRecovered
+            || tasks.contains(where: { isStable($0, crashes, monitor: monitor, now: now) })
+        {
             stableSlots += 1
         } else if failures > 0 {
             failingSlots += 1

@@ -17,6 +17,7 @@ package struct ReleaseHistory: Sendable {
     let currentHealth: ReleaseHealth
     /// Whether the current release has yet to replace all tasks, or to be promoted.
     package let isUnfinished: Bool
+    private let isMeantToExit: Bool
     /// Whether the current release has had no replicas so far.
     private let hasNeverRun: Bool
     /// The recorded names of the networks that the releases refer to by ID.
@@ -36,6 +37,7 @@ package struct ReleaseHistory: Sendable {
         currentHealth = ReleaseHealth(of: current, service, workload, in: store, now: now)
         isUnfinished = currentHealth.hasOtherTasks || service.spec.hasUnpromotedRelease
 
+        isMeantToExit = workload.exits
         hasNeverRun = current.wasAlwaysStopped(after: earlier.last) && !workload.exits
         let ends = releases.dropFirst().map(\.startedAt)
         for (index, release) in earlier.enumerated() {
@@ -155,8 +157,14 @@ package struct ReleaseHistory: Sendable {
             && ReleaseVerdict(of: service, self, in: store, now: now) != .failing
     }
 
-    /// Whether Swarm may have forgotten a release between two known ones.
+    /// Whether Swarm may have forgotten a release between two known ones, or whether the first has run.
     func mayLackRelease(between first: Release, and last: Release) -> Bool {
+        // A stop removes the tasks, so a release that skep never saw running may never have run.
+        if first.outcome == .unknown, first.spec.mode.replicas == 0, !isMeantToExit,
+            lastGood(before: first) != nil
+        {
+            return true
+        }
         let end = origin(of: last).number
         return releases.contains {
             $0.followsGap == true && $0.number > first.number && $0.number <= end
@@ -201,8 +209,7 @@ package struct ReleaseHistory: Sendable {
             || service.previousSpec?.withoutMarker.isSameRelease(as: current.spec) != true
         if service.updateStatus?.state.isPaused == true, isRollingOut, !workload.exits {
             let worksEverywhere =
-                isAlone && health.stableSlots == health.slots
-                && SlotStatus.haveRecovered(of: service, in: store, now: now)
+                isAlone && SlotStatus.haveRecovered(of: service, in: store, now: now)
             return worksEverywhere ? .succeeded : .failed
         }
         let isSettled = health.isConclusive || service.updateStatus?.state.isActive != true

@@ -50,7 +50,7 @@ extension Rollback {
 
 extension Rollback {
     static func gapWarning(for service: String) -> LocalizedText {
-        "Swarm may have forgotten a newer good release of \(service), because it no longer lists the tasks from before another client's release."
+        "Swarm may have forgotten the last good release of \(service), because it no longer lists the tasks from before another client's release."
     }
 }
 

@@ -65,7 +65,10 @@ struct ServiceChange: Hashable, Sendable {
 
     /// Finds the last good spec of a change that was not recorded with one.
     mutating func findLastGood(upTo replaced: Release, in history: ReleaseHistory) {
-        if history.releases.isGood(replaced) { return }
+        if history.releases.isGood(replaced) {
+            isUncertain = isUncertain || history.mayLackRelease(between: replaced, and: replaced)
+            return
+        }
         if let good = history.lastGood(before: replaced) {
             lastGood = good.spec
             isUncertain = isUncertain || history.mayLackRelease(between: good, and: replaced)

@@ -158,8 +158,8 @@ extension KoreanTexts {
             실행 중임
         it may be a stopped server, so add the label %@=server or %@=one-shot
             중지된 서버일 수 있으므로 %@=server 또는 %@=one-shot 레이블을 추가하세요
-        Swarm may have forgotten a newer good release of %@, because it no longer lists the tasks from before another client's release.
-            다른 클라이언트의 릴리스 이전 태스크가 더 이상 표시되지 않아, 스웜이 %@의 더 최근 정상 릴리스를 잊었을 수 있습니다.
+        Swarm may have forgotten the last good release of %@, because it no longer lists the tasks from before another client's release.
+            다른 클라이언트의 릴리스 이전 태스크가 더 이상 표시되지 않아, 스웜이 %@의 마지막 정상 릴리스를 잊었을 수 있습니다.
         Stack %@ returns to deployment %@ from %@:
             스택 %@을(를) 배포 %@(%@)(으)로 되돌립니다:
         Stack %@ returns to its last good state before deployment %@:
