@@ -110,7 +110,10 @@ struct StackRemoveCommand: ScriptCommand {
                 && names.allSatisfy { snapshot.store.services(of: .stack($0)).isEmpty }
         }
         let runner = StackRunner(wait: RolloutWait(session: session, progress: progress))
-        for name in names { try await runner.waitForRemoval(of: name) }
+        for name in names {
+            try await runner.waitForRemoval(of: name)
+            progress.note("stack \(name) has no tasks left")
+        }
         return end
     }
 }

@@ -54,9 +54,10 @@ struct WhyCommand: ScriptCommand {
         var run = ScriptRun(target: target, progress: progress)
         run.withoutLeader = { report in
             try report.printAsFailure(progress)
-            if let manager = report.managers.first(where: { [$0.name, $0.id].contains(name) }) {
-                try await explain(manager, progress)
-            }
+            let named = report.managers.filter { [$0.name, $0.id].contains(name) }
+            // If skep has never read a manager's hostname, the name can be that one.
+            let managers = named.isEmpty ? report.managers.filter { $0.hostname == nil } : named
+            if !managers.isEmpty { try await explain(managers, progress) }
             return .failed
         }
         try await run.run { session in
@@ -100,13 +101,13 @@ struct WhyCommand: ScriptCommand {
     }
 
     /// Without a leader, only the managers are known.
-    private func explain(_ manager: QuorumReport.Member, _ progress: ProgressLine) async throws {
+    private func explain(_ managers: [QuorumReport.Member], _ progress: ProgressLine) async throws {
         let session = try await target.open(progress, needsState: false)
         progress.show("asking the managers for their state")
         let plan = await NodeEngines.using(session) { await $0.surveyManagers() }
         await session.close()
         progress.end()
-        for member in plan.managers where member.id.description == manager.id {
+        for member in plan.managers where managers.map(\.id).contains("\(member.id)") {
             progress.warn("\(member.name): \(RecoveryText.summary(of: member).english)")
         }
     }

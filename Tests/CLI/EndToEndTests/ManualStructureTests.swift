@@ -65,11 +65,11 @@ extension EndToEndTests {
         private func entries(of command: CommandDescription, in parent: String) -> [String] {
             guard command.shouldDisplay != false, command.commandName != "help" else { return [] }
             let name = parent + command.commandName
-            if let subcommands = command.subcommands, !subcommands.isEmpty {
-                return subcommands.flatMap { entries(of: $0, in: name + " ") }
-            }
+            let nested = (command.subcommands ?? []).flatMap { entries(of: $0, in: name + " ") }
+            // A group has only --help and --version.
+            if !nested.isEmpty, (command.arguments?.count ?? 0) <= 2 { return nested }
             let names = ([name] + (command.aliases ?? []).map { parent + $0 }).map { "`\($0)`" }
-            return ["- \(names.joined(separator: ", ")): \(command.abstract ?? "")\n"]
+            return ["- \(names.joined(separator: ", ")): \(command.abstract ?? "")\n"] + nested
         }
 
         /// The anchors that GitHub derives from a page's headings.

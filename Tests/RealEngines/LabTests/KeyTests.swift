@@ -111,6 +111,7 @@ extension LabTests {
         try skep.tasksAgree(of: service, "a task with the new data") { lines in
             Self.all(1, of: "lab/web:1")(lines) && data() == ["two"]
         }
+        try skep.see("to \(name)-v2: done")
         try skep.agree(to: "rm \(kind) \(name)", "Remove")
         try skep.command("\(kind)s")
         try skep.seeNo("│\(name) ")

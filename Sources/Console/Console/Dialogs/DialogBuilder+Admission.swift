@@ -54,7 +54,8 @@ extension DialogBuilder {
             // `docker stack deploy` stores the file's image in a label.
             let image = ImageMessages.short(spec.task.container.image)
             let isNewImage = image != ImageMessages.short(service.spec.task.container.image)
-            if isNewImage, image == service.spec.labels[StackLabel.image] { return nil }
+            let inFile = service.spec.labels[StackLabel.image] ?? ""
+            if isNewImage, [inFile, inFile + ":latest"].contains(image) { return nil }
             spec.task.forceUpdate = service.spec.task.forceUpdate
             return spec == service.userSpec ? nil : stack
         }.uniqued()

@@ -62,7 +62,7 @@ extension DialogBuilder {
         contents.options.resolvesImage = hasRegistries
         guard input != old || hasRegistries else {
             contents.addLine(
-                "The service already uses this image. To replace its tasks anyway, use a force update (r).",
+                "The service already uses this image. To replace its tasks anyway, restart it (r).",
                 .dim
             )
             return contents
@@ -122,9 +122,9 @@ extension DialogBuilder {
 
     func forceContents(_ service: Service) -> DialogContent {
         var contents = DialogContent(
-            title: "Force update of service \(service.name)",
+            title: "Restart service \(service.name)",
             docker: "docker service update --force \(service.name)",
-            verb: "Update"
+            verb: "Restart"
         )
         contents.use(plan(.restart, of: service))
         if !service.spec.mode.isJob {

@@ -38,7 +38,7 @@ extension KoreanTexts {
             업데이트
         invalid image reference
             이미지 이름이 아닙니다
-        The service already uses this image. To replace its tasks anyway, use a force update (r).
+        The service already uses this image. To replace its tasks anyway, restart it (r).
             이미 이 이미지를 씁니다. 그래도 태스크를 교체하려면 r을 누르세요.
         The current digest of %@ is resolved from the registry.
             %@의 현재 다이제스트를 레지스트리에서 확인합니다.
@@ -56,8 +56,8 @@ extension KoreanTexts {
             키=값, 제거는 키-
         The environment is unchanged.
             이미 그렇게 설정되어 있습니다.
-        Force update of service %@
-            서비스 %@ 강제 업데이트
+        Restart service %@
+            서비스 %@ 재시작
         The job reruns from the start (total: %@, concurrent: %@).
             작업을 처음부터 다시 실행합니다: 모두 %@번, 동시에 %@개.
         The job reruns from the start, once on each node.
@@ -234,5 +234,7 @@ extension KoreanTexts {
             태스크가 끝나기를 기다리는 중
         the node
             노드
+        If a node with its data is drained or down, make it available first.
+            데이터가 있는 노드가 drain 또는 down 상태라면 먼저 그 노드를 복구하세요.
         """#
 }

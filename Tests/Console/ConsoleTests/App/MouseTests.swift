@@ -85,7 +85,7 @@ struct MouseTests {
     @Test func `clicking a dialog button triggers its action`() throws {
         var driver = driver("services")
         driver.type("/shop_web<enter>r")
-        try click("[ Update ]", &driver)
+        try click("[ Restart ]", &driver)
         #expect(driver.takeCommands().count == 1)
         driver.type("r")
         try click("[ Cancel ]", &driver)

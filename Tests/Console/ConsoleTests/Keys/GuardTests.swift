@@ -239,7 +239,7 @@ struct BoxTests {
         driver.type("/shop_api<enter><space><esc>/worker<enter>r")
         driver.type("<esc><esc>")
         driver.type("G<space>g<space>r")
-        #expect(driver.text.contains("Update 2 services"))
+        #expect(driver.text.contains("Restart 2 services"))
         demo.builder.remove(demo.worker)
         demo.builder.remove(demo.web)
         driver.show(demo.builder)
@@ -292,7 +292,7 @@ struct BoxTests {
         #expect(driver.text.contains(message))
         driver.command("ops")
         let text = driver.text
-        #expect(text.contains("Force update of service worker"))
+        #expect(text.contains("Restart service worker"))
         #expect(text.contains("by :update worker"))
         #expect(text.contains("$ docker service update --force worker"))
         #expect(text.contains(message))
@@ -307,7 +307,7 @@ struct BoxTests {
         driver.command("ops")
         let service = try #require(demo.builder.store.service(demo.api))
         #expect(
-            driver.text.contains("i accepted in 0.3 s  Force update of service shop_api  by r")
+            driver.text.contains("i accepted in 0.3 s  Restart service shop_api  by r")
         )
         let line = "service shop_api · \(service.id.short) · v\(service.meta.version)"
         #expect(driver.text.contains(line))

@@ -21,7 +21,7 @@ struct MarkTests {
         var driver = driver("services")
         driver.type("j<space>jj<space>r")
         let text = driver.details
-        #expect(text.contains("Update 2 services"))
+        #expect(text.contains("Restart 2 services"))
         #expect(text.contains("service shop_api ·"))
         #expect(text.contains("service shop_web ·"))
         #expect(text.contains("docker service update --force shop_api && docker service update"))

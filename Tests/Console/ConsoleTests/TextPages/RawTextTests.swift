@@ -208,7 +208,7 @@ struct RawTextTests {
         let operations = try json(driver).elements
         #expect(operations.count == 1)
         let operation = try #require(operations.first)
-        #expect(operation["Title"]?.text == "Force update of service worker")
+        #expect(operation["Title"]?.text == "Restart service worker")
         #expect(operation["Docker"]?.text == "docker service update --force worker")
         #expect(operation["Origin"]?.text == ":update worker")
         #expect(operation["Outcome"]?.text == "refused")
