@@ -58,9 +58,9 @@ package struct UndoModel: Sendable {
     }
 
     /// The same model, in which a release has never worked.
-    package func omitting(_ tag: String) -> UndoModel {
+    package func omitting(_ tag: String, of name: String) -> UndoModel {
         var model = self
-        model.worked = worked.mapValues { $0.filter { $0 != tag } }
+        model.worked[name]?.removeAll { $0 == tag }
         return model
     }
 

@@ -87,10 +87,11 @@ extension SequencePlayer {
             action == .undoStack
             ? releases.stackFault(from: old, to: new) : releases.fault(from: old, to: new)
         guard let fault else { return }
-        if action == .undoStack, case .tooFar(_, let skipped) = fault, attempts.contains(skipped),
-            releases.omitting(skipped).stackFault(from: old, to: new) == nil
+        if action == .undoStack, case .tooFar(let name, let skipped) = fault,
+            let reason = failedBySwarm["\(name):\(skipped)"],
+            releases.omitting(skipped, of: name).stackFault(from: old, to: new) == nil
         {
-            return CheckTally.excuse(.rollbackTooFar, "Swarm rolled back the skipped deployment")
+            return CheckTally.excuse(.rollbackTooFar, reason)
         }
         if case .tooFar(let name, let skipped) = fault, before.failing.contains(name),
             !before.remembers(skipped, of: name),

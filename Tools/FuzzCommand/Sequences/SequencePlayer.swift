@@ -26,8 +26,8 @@ struct SequencePlayer: Sendable {
     private(set) var sequence: ActionSequence
     var swarm: SequenceSwarm
     var releases = UndoModel()
-    /// The tags that other services got in a deployment that Swarm has partly rolled back.
-    private(set) var attempts: [String] = []
+    /// The releases that have worked, but that Swarm has judged to have failed, each with the reason.
+    private(set) var failedBySwarm: [String: String] = [:]
     /// The constraints in the user's stack file.
     private(set) var constraints: [String]
     /// Whether an excused harm has lost data, after which nothing is left to judge.
@@ -88,9 +88,7 @@ struct SequencePlayer: Sendable {
         // A script continues as soon as a wait has succeeded.
         let hasWaited = step.waits || [.rotate, .backup, .move, .quickStop].contains(action)
         try await pass(hasWaited && result.code == 0 ? .zero : Self.pause)
-        if action == .deployCrash, swarm.main?.isRolledBackBySwarm == true {
-            attempts.append(newTag)
-        }
+        noteVerdictsOfSwarm(on: action, since: before)
         if !action.changesRelease { try checkSideEffects(by: action, since: before) }
         return true
     }
@@ -128,6 +126,21 @@ struct SequencePlayer: Sendable {
         }
         trace.append("# after \(time): \(states.joined(separator: ", "))")
         try await checkData()
+    }
+
+    private mutating func noteVerdictsOfSwarm(
+        on action: SequenceAction,
+        since before: SequenceSwarm
+    ) {
+        for old in before.services where swarm.tags[old.name] != old.tag {
+            if action == .deployCrash, swarm.main?.isRolledBackBySwarm == true {
+                failedBySwarm["\(old.name):\(newTag)"] = "Swarm rolled back its deployment"
+            }
+            let monitor = (old.spec.update ?? .standard).effectiveMonitor
+            if old.updateStatus?.state == .paused, !before.works(old, for: monitor) {
+                failedBySwarm["\(old.name):\(old.tag)"] = "paused, and failing at its end"
+            }
+        }
     }
 
     // MARK: - Data

@@ -258,9 +258,12 @@ extension StackLog {
             guard let sent = change.sent, sent.update?.failureAction == .rollback else {
                 return false
             }
-            return histories[change.name]?.releases.contains {
+            // A start from 0 replicas is no update, so Swarm does not roll it back.
+            let releases = histories[change.name]?.releases ?? []
+            return releases.contains {
                 $0.outcome == .failed && $0.spec.isSameRelease(as: sent)
-            } == true
+                    && releases.isRolledBack($0)
+            }
         }
         let skipping = undo.state.passed.filter { change in
             let isInAttempt = changes.contains {
