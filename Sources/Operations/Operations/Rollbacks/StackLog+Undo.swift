@@ -255,14 +255,11 @@ extension StackLog {
         let failed = inEffect.dropFirst(undo.remaining.count).filter { hasFailed($0) }
         let changes = failed.count == 1 ? failed[0].changes : []
         let isAttempt = changes.contains { change in
-            guard let sent = change.sent, sent.update?.failureAction == .rollback else {
-                return false
-            }
+            guard change.sent?.update?.failureAction == .rollback else { return false }
             // A start from 0 replicas is no update, so Swarm does not roll it back.
             let releases = histories[change.name]?.releases ?? []
             return releases.contains {
-                $0.outcome == .failed && $0.spec.isSameRelease(as: sent)
-                    && releases.isRolledBack($0)
+                $0.number == change.release && $0.outcome == .failed && releases.isRolledBack($0)
             }
         }
         let skipping = undo.state.passed.filter { change in
