@@ -75,7 +75,11 @@ extension ServiceDiagnosis {
     package var taskReasons: [Reason] {
         var counts: [Reason: Int] = [:]
         var order: [Reason] = []
-        for slot in store.shownSlots(of: service.id) {
+        // Most slots run and have no failure, and a frame cannot afford to classify them all.
+        let all = store.tasks(of: service.id)
+        let serving = Set(all.filter(\.isServing).map(store.shownSlot))
+        let healthy = serving.subtracting(all.filter(\.hasFailed).map(store.shownSlot))
+        for slot in store.shownSlots(of: service.id) where !healthy.contains(slot) {
             guard let task = store.currentTask(of: service.id, in: slot),
                 task.jobIteration == service.jobStatus?.iteration,
                 task.isDesired || !store.isGivenUp(slot, by: service),
