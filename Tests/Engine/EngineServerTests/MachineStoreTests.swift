@@ -67,6 +67,20 @@ import Testing
         #expect(try await kit.send("POST", all).json["VolumesDeleted"] == ["named"])
     }
 
+    @Test(arguments: [("1", 1), ("0", 2)])
+    func `removing a container with v removes its anonymous volumes`(flag: String, left: Int)
+        async throws
+    {
+        let kit = try await ServerKit()
+        _ = try await kit.send("POST", "/images/create?fromImage=alpine&tag=latest")
+        let body: JSONValue = [
+            "Image": "alpine", "Volumes": ["/data": [:]], "HostConfig": ["Binds": ["named:/named"]],
+        ]
+        #expect(try await kit.send("POST", "/containers/create?name=aa", body).status == 201)
+        #expect(try await kit.send("DELETE", "/containers/aa?v=\(flag)").status == 204)
+        #expect(try await kit.send("GET", "/volumes").json["Volumes"]?.elements.count == left)
+    }
+
     @Test func `API-13 a pull reports its progress and makes the image available`()
         async throws
     {

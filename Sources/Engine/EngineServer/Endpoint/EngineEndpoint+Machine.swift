@@ -147,6 +147,19 @@ extension EngineEndpoint {
         )
     }
 
+    /// Deletes the swarm's records of the anonymous volumes that were removed with a container.
+    func forgetRemovedVolumes(of container: StandaloneContainer, _ view: EngineView)
+        async throws(EngineError)
+    {
+        guard let node = view.node else { return }
+        let remaining = try await engine(view).reading().volumes
+        for mount in container.mounts where mount.kind == .volume && remaining[mount.name] == nil {
+            _ = try? await session.perform(
+                .removeVolume(name: mount.name, node: node.id, force: true)
+            )
+        }
+    }
+
     func removedVolume(
         _ name: String,
         _ query: QueryItems,

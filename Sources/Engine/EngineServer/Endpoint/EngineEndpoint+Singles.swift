@@ -55,6 +55,7 @@ extension EngineEndpoint {
                 isForced: query.flag("force"),
                 withVolumes: query.flag("v")
             )
+            try await forgetRemovedVolumes(of: container, view)
             return .empty(204)
         case .act(let act, let name):
             guard let container = try view.own.find(name) else { return nil }
