@@ -12,7 +12,8 @@ package struct Crash: Equatable, Sendable {
     /// How long a log stands for later failures of the same spec.
     private static let freshness = Duration.seconds(30)
 
-    private let task: TaskID
+    /// The task whose log was read.
+    let task: TaskID
     private let spec: Shared<TaskSpec>
     private let readAt: WallTime
     let errors: ErrorBurst

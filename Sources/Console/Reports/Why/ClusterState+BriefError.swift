@@ -23,7 +23,7 @@ extension ClusterState {
     }
 
     /// Returns why a task has ended or does not run in a few words, or `nil` if Swarm gives no reason.
-    package func briefError(of task: SwarmTask) -> LocalizedText? {
+    package func briefError(of task: SwarmTask, withLog: Bool = true) -> LocalizedText? {
         if isLost(task), let node = task.nodeID.flatMap({ store.node($0) }) {
             return PlacementAdvice.brief(unavailable: node)
         }
@@ -41,7 +41,8 @@ extension ClusterState {
         }
         if task.status.error.isEmpty { return nil }
         let error = TaskErrorAdvice(task, in: store).brief
-        return crash(of: task)?.line.map { "\(error): \($0)" } ?? error
+        guard withLog, let line = crash(of: task)?.line else { return error }
+        return "\(error): \(line)"
     }
 
     /// Returns the log that shows why a task has ended.

@@ -49,7 +49,9 @@ struct RecentFailures {
             let task = group[0]
             let age = Age.text(cluster.snapshot.now - cluster.store.endTime(of: task))
             let node = task.nodeID.map { cluster.nodeName($0).string } ?? "–"
-            let error = cluster.briefError(of: task) ?? ""
+            // The cause can differ between nodes, so one task's log does not stand for another group.
+            let hasLog = group.contains { $0.id == cluster.crashes[task.serviceID]?.task }
+            let error = cluster.briefError(of: task, withLog: hasLog) ?? ""
             text.line(Line("  \(group.count) × on \(node), last \(age) ago: \(error)", .warn))
         }
         guard withFix, let service = cluster.store.service(newest.serviceID),

@@ -93,6 +93,20 @@ struct IncidentScreenTests {
         #expect(live.text.contains("F12 shop_web update paused"))
     }
 
+    @Test func `recent failures show a log only for the node that it comes from`() throws {
+        let live = try cluster(.crashLoop)
+        let web = try live.service("shop_web")
+        let task = try #require(live.store.tasks(of: web.id).last { $0.state == .failed })
+        var state = try #require(live.driver.model.cluster)
+        state.crashes[web.id] = Crash(of: task, log: ["ERROR no DB_URL"], at: live.driver.model.now)
+        var text = Description()
+        RecentFailures(of: web, in: state).write(into: &text, withFix: false)
+        let groups = text.lines.map(\.text.string).filter { $0.contains("× on") }
+        #expect(groups.count > 1)
+        let node = try #require(task.nodeID.flatMap { live.store.node($0) }).displayName
+        #expect(groups.filter { $0.contains("DB_URL") } == groups.filter { $0.contains(node) })
+    }
+
     @Test func `updates keeps its selection when the update ends, and gives old rows no room`()
         throws
     {
