@@ -30,7 +30,7 @@ extension EndToEndTests {
         }
 
         private func page(_ name: String) throws -> String {
-            let path = Self.directory.appending(path: "../../../../docs/reference/\(name)")
+            let path = Self.directory.appending(path: "../../../../docs/\(name)")
                 .standardized
             return try String(contentsOf: path, encoding: .utf8)
         }
@@ -52,7 +52,7 @@ extension EndToEndTests {
         }
 
         @Test func `all released prompt commands still exist`() throws {
-            let page = try page("keys.md")
+            let page = try page("reference/keys.md")
             let start = try #require(page.range(of: "## Commands\n")).upperBound
             let usages = page[start...].matches(of: /\| `(.*?)` \|/)
                 .flatMap { $0.output.1.split(separator: ", ") }
@@ -62,11 +62,12 @@ extension EndToEndTests {
                     let verbs = words.dropFirst().first?.split(separator: #"\|"#) ?? []
                     return [String(usage)] + verbs.map { "\(words[0]) \($0)" }
                 }
+            let aliases = page[start...].matches(of: /\(also (.*?)\)/)
+                .flatMap { $0.output.1.matches(of: /`(.*?)`/) }.map { String($0.output.1) }
             let gone = try recorded("commands.txt").filter { command in
-                !usages.contains { $0 == command || $0.hasPrefix(command + " ") }
+                !(usages + aliases).contains { $0 == command || $0.hasPrefix(command + " ") }
             }
-            // The reference omits aliases, so the next test covers the renamed commands.
-            #expect(gone.subtracting(["at", "deck", "hold", "reach", "where"]) == [])
+            #expect(gone == [])
         }
 
         @Test func `renamed prompt commands keep their released names as aliases`() throws {
