@@ -72,7 +72,7 @@ import Testing
         async throws
     {
         let kit = try await ServerKit()
-        _ = try await kit.send("POST", "/images/create?fromImage=alpine&tag=latest")
+        _ = try await kit.lines("POST", "/images/create?fromImage=alpine&tag=latest")
         let body: JSONValue = [
             "Image": "alpine", "Volumes": ["/data": [:]], "HostConfig": ["Binds": ["named:/named"]],
         ]
