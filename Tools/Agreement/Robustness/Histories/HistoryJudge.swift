@@ -51,6 +51,8 @@ struct HistoryJudge {
     private var unfinished: Set<Int> = []
     private var unrepaired: Set<Int> = []
     private var undone: Set<Int> = []
+    /// The releases of each service whose deployment Swarm has partly rolled back.
+    private var abandoned: [String: Set<String>] = [:]
     /// Only Swarm's task history tells skep about the actions up to this one.
     private var forgotten = 0
     /// Has the releases since the last canary or loss of records, which it does not cover.
@@ -174,7 +176,7 @@ struct HistoryJudge {
             !mayRevert($0) && !$0.awaitsPromotion && $0.tag != old?.release
         }),
             skipped.action > forgotten, !undone.contains(skipped.action),
-            !seen.maySkip(skipped.tag, of: name)
+            !isAbandoned(skipped.tag, of: name, seen), !seen.maySkip(skipped.tag, of: name)
         {
             throw seen.violation(
                 .rollbackTooFar,
@@ -257,8 +259,31 @@ struct HistoryJudge {
         guard isCovered else { return }
         CheckTally.count(.partialUndo)
         guard let fault = model.stackFault(from: before, to: after) else { return }
-        if case .tooFar(let name, let skipped) = fault, seen.maySkip(skipped, of: name) { return }
+        if case .tooFar(let name, let skipped) = fault {
+            if seen.maySkip(skipped, of: name) { return }
+            if isAbandoned(skipped, of: name, seen),
+                model.omitting(skipped, of: name).stackFault(from: before, to: after) == nil
+            {
+                return CheckTally.excuse(.rollbackTooFar, "Swarm rolled back its deployment")
+            }
+        }
         throw seen.violation(fault.check, fault.detail(from: before, to: after))
+    }
+
+    /// Whether the undo of a stack may skip a release, because its deployment has failed.
+    private func isAbandoned(_ tag: String, of name: String, _ seen: Observation) -> Bool {
+        seen.step.reverts == .lastDeployment && abandoned[name]?.contains(tag) == true
+    }
+
+    private mutating func noteRollbackBySwarm(_ seen: Observation) {
+        let isRolledBack = seen.after.services.contains { service in
+            seen.step.releases[service.shortName] == "crash"
+                && service.update == "rollback_completed"
+        }
+        guard isRolledBack else { return }
+        for (name, tag) in seen.step.releases where seen.before.tags[name] != tag {
+            abandoned[name, default: []].insert(tag)
+        }
     }
 
     private mutating func updateModel(_ seen: Observation) {
@@ -295,6 +320,7 @@ struct HistoryJudge {
             }
         }
         updateModel(seen)
+        noteRollbackBySwarm(seen)
         if step.reverts != .nothing || step.isDeployment {
             isRollbackOpen = step.reverts != .nothing && seen.code == 124
         }
