@@ -76,7 +76,10 @@ extension ForecastRecord {
             let before = first.tasks(of: service, shownIn: slot)
             let tasks = last.tasks(of: service, shownIn: slot)
             let (old, new) = (Self.desired(before), Self.desired(tasks))
-            if let old, let new, old.id == new.id, old.state == new.state, old.nodeID == new.nodeID
+            // With start-first, a task serves its slot while its replacement still waits.
+            let serving = before.last(where: \.isServing)
+            if let old, let new, old.id == new.id, old.state == new.state, old.nodeID == new.nodeID,
+                serving?.id == tasks.last(where: \.isServing)?.id
             {
                 return failure(beside: new, tasks, in: SlotKey(service: service, slotKey: slot))
             }
@@ -86,7 +89,7 @@ extension ForecastRecord {
                 service: service,
                 slot: slot,
                 name: name(of: shown),
-                from: old.flatMap { $0.state == .running ? $0.nodeID : nil },
+                from: serving?.nodeID,
                 to: new?.nodeID,
                 outcome: outcome(
                     of: new,

@@ -54,6 +54,24 @@ struct UnreplacedTests {
         #expect((task.id != old) == scenario.isReplaced)
     }
 
+    @Test func `a drain warns about a task whose replacement is already pending`() throws {
+        var live = try LiveCluster()
+        try live.create("api", replicas: 2) {
+            $0.task.restart = RestartPolicy(condition: .none)
+            $0.task.placement.maxReplicas = 1
+            $0.update = UpdateConfig(order: .startFirst)
+        }
+        live.run(.seconds(10))
+        try live.update("api") { $0.task.placement.constraints = ["node.hostname==none"] }
+        live.run(.seconds(10))
+        let tasks = live.store.tasks(of: try live.service("api").id)
+        let pending = try #require(tasks.first { $0.state == .pending })
+        let host = try #require(tasks.first { $0.isServing && $0.slot == pending.slot }?.nodeID)
+        live.preview("drain \(try #require(live.store.node(host)).displayName)")
+        #expect(live.text.contains("api: 1 task will stay pending"))
+        #expect(!live.text.contains("✓"))
+    }
+
     @Test func `a safe drain replaces a task that the restart policy would not`() throws {
         var (live, node) = try replica(
             RestartPolicy(condition: .none),
