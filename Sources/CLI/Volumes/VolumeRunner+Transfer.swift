@@ -192,7 +192,9 @@ extension VolumeRunner {
 }
 
 extension ArchiveSummary {
-    var text: String {
-        "\(entries) files and directories, \(Amount.bytes(size)), sha256 \(checksum)"
+    var text: String { "\(Self.count(entries)), \(Amount.bytes(size)), sha256 \(checksum)" }
+
+    static func count(_ entries: Int) -> String {
+        entries == 1 ? "1 file or directory" : "\(entries) files and directories"
     }
 }

@@ -248,7 +248,7 @@ struct VolumeRunner: Sendable {
             transfer.show("\(stage)", bytes, of: size)
         }
         progress.note(
-            "copied \(totals.entries) files and directories (\(Self.text(totals.bytes))) at \(rate). The copy matches the archive that the source's engine sent."
+            "copied \(ArchiveSummary.count(totals.entries)) (\(Self.text(totals.bytes))) at \(rate). The copy matches the archive that the source's engine sent."
         )
     }
 }
