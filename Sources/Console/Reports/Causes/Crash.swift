@@ -9,12 +9,13 @@ import SwarmStore
 package struct Crash: Equatable, Sendable {
     /// How long a reader waits for a log, because the request for a lost node may never end.
     package static let timeout = Duration.seconds(2)
-    /// How long a log stands for later failures of the same spec.
+    /// How long a log stands for later failures of the same kind.
     private static let freshness = Duration.seconds(30)
 
     /// The task whose log was read.
     let task: TaskID
     private let spec: Shared<TaskSpec>
+    private let error: String
     private let readAt: WallTime
     let errors: ErrorBurst
 
@@ -27,6 +28,7 @@ package struct Crash: Equatable, Sendable {
     package init(of task: SwarmTask, log: [String], at now: WallTime) {
         self.task = task.id
         spec = task.spec
+        error = task.status.error
         readAt = now
         errors = ErrorBurst(MaskedText.lines(log, of: task.spec.value))
     }
@@ -37,7 +39,7 @@ package struct Crash: Equatable, Sendable {
         LogRequest(target: .task(task.id), follow: false, tail: LogExcerpt.searchedLines)
     }
 
-    func explains(_ other: SwarmTask) -> Bool { other.spec == spec }
+    func explains(_ other: SwarmTask) -> Bool { other.spec == spec && other.status.error == error }
 
     package func isCurrent(for other: SwarmTask, at now: WallTime) -> Bool {
         explains(other) && (other.id == task || now - readAt < Self.freshness)

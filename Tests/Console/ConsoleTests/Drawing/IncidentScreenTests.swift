@@ -107,6 +107,17 @@ struct IncidentScreenTests {
         #expect(groups.filter { $0.contains("DB_URL") } == groups.filter { $0.contains(node) })
     }
 
+    @Test func `a log does not explain a task that has failed in another way`() throws {
+        let live = try cluster(.crashLoop)
+        let web = try live.service("shop_web")
+        var task = try #require(live.store.tasks(of: web.id).last { $0.state == .failed })
+        var state = try #require(live.driver.model.cluster)
+        state.crashes[web.id] = Crash(of: task, log: ["ERROR no DB_URL"], at: live.driver.model.now)
+        #expect(state.crash(of: task)?.line == "ERROR no DB_URL")
+        task.status.error = "task: non-zero exit (139)"
+        #expect(state.crash(of: task) == nil)
+    }
+
     @Test func `updates keeps its selection when the update ends, and gives old rows no room`()
         throws
     {
