@@ -65,10 +65,15 @@ struct ObservedCluster {
     /// A summary that changes whenever the cluster makes progress, or `nil` if the cluster is
     /// visibly in transition.
     var restingState: [String]? {
-        let isUpdating = services.contains {
-            $0.isUpdating && !tasks(of: $0).contains(where: \.isPending)
+        services.contains { $0.isUpdating && !isStalled($0) } ? nil : steadyState
+    }
+
+    /// An update also keeps waiting for a pending task of its own that a drain has shut down.
+    private func isStalled(_ service: Service) -> Bool {
+        let start = service.updateStart.flatMap(WallTime.init(rfc3339:))
+        return tasks(of: service).contains { task in
+            task.isPending || task.state == "pending" && start.map { task.created >= $0 } == true
         }
-        return isUpdating ? nil : steadyState
     }
 
     /// The same summary, except that an update may be waiting for its delay.
