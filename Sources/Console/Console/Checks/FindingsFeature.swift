@@ -11,13 +11,15 @@ import SwarmStore
 struct FindingsFeature: ConsoleFeature {
     /// A cluster with more tasks and nodes is not examined for every snapshot.
     private static let smallCluster = 500
+    /// A frame cannot afford to find the cause for many services with more tasks than this.
+    private static let smallService = 100
     private static let interval = Duration.seconds(2)
 
     /// The findings, each likely cause before the problems that follow from it.
     private(set) var all: [Finding] = []
     /// How often the findings have been computed.
     private(set) var readings = 0
-    /// What a service's log or the service that it needs reveals about its failure.
+    /// What a service's log or the service that it needs reveals about its failure, or else the cause of a large service.
     private(set) var causes: [ServiceID: LocalizedText] = [:]
     private var context: CheckCache.Context?
     private var readAt = WallTime(nanoseconds: .min / 2)
@@ -56,7 +58,8 @@ struct FindingsFeature: ConsoleFeature {
         model.findings = Self(
             all: all,
             readings: before.readings + 1,
-            causes: causes(in: all, with: cluster.crashes),
+            causes: causes(in: all, with: cluster.crashes)
+                .merging(causesOfLargeServices(in: all, model)) { revealed, _ in revealed },
             context: context,
             readAt: model.now,
             due: canExpire && isTimePassing ? model.now + interval * 2 : nil
@@ -82,6 +85,23 @@ struct FindingsFeature: ConsoleFeature {
             }
         }
         return causes
+    }
+
+    private static func causesOfLargeServices(in findings: [Finding], _ model: ConsoleModel)
+        -> [(ServiceID, LocalizedText)]
+    {
+        guard let cluster = model.shownCluster else { return [] }
+        return findings.filter(\.isProblem).compactMap(\.service).uniqued().compactMap { id in
+            guard cluster.store.tally(of: id).live > smallService,
+                let service = cluster.store.service(id)
+            else { return nil }
+            let diagnosis = cluster.diagnosis(
+                of: service,
+                rollouts: model.shownRollouts,
+                now: model.clusterNow
+            )
+            return diagnosis.briefCause.map { (id, $0) }
+        }
     }
 
     static func nextWake(in model: ConsoleModel) -> WallTime? { model.findings.due }

@@ -113,10 +113,3 @@ extension TableKind {
         age,
     ]
 }
-
-extension ServiceDiagnosis {
-    /// Prefers what the findings reveal to Swarm's own error, which is often only an exit code.
-    func briefCause(among causes: [ServiceID: LocalizedText]) -> LocalizedText? {
-        briefCause.map { operationFinding?.severity == .failure ? $0 : causes[service.id] ?? $0 }
-    }
-}

@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 import ClusterSession
 package import Localization
 package import Operations
@@ -12,9 +12,13 @@ extension ServiceDiagnosis {
     package var isSmallEnoughToExplain: Bool { counts.tally.live <= Self.maximumTasks }
 
     /// The cause of the service's problem or failed update in a few words, or `nil` if it has none.
-    package var briefCause: LocalizedText? {
+    package var briefCause: LocalizedText? { briefCause(among: [:]) }
+
+    /// Prefers what the findings reveal to Swarm's own error, which is often only an exit code.
+    package func briefCause(among causes: [ServiceID: LocalizedText]) -> LocalizedText? {
         if let finding = operationFinding, finding.severity == .failure { return finding.text }
         guard health >= .degraded || service.isRolledBackBySwarm else { return nil }
+        if let cause = causes[service.id] { return cause }
         guard isSmallEnoughToExplain else { return "see skep why \(service.name)" }
         let isAboutUpdate = updateHealth >= taskHealth
         if isAboutUpdate, let task = Self.failedTask(ofUpdate: service, in: store) {
