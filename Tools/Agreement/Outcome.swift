@@ -23,7 +23,8 @@ struct Outcome {
         return switch action {
         case .deploy, .scale, .image, .forceUpdate, .rollback: !changed.isEmpty
         case .drain, .safeDrain: node?.availability == "drain"
-        case .activate: node?.availability == "active"
+        // After a refused safe drain, the node is already active.
+        case .activate: isActive(in: after) && !isActive(in: before)
         case .demote: node?.isManager == false
         case .promote: node?.isManager == true
         case .removeNode: node == nil
@@ -32,6 +33,7 @@ struct Outcome {
 
     /// Whether a command that waits must exit with 0, or `nil` if either result is right.
     var isSuccess: Bool? {
+        if case .activate = action { return isActive(in: after) }
         guard isApplied else { return false }
         switch action {
         case .deploy, .scale, .image, .forceUpdate, .rollback:
@@ -44,6 +46,10 @@ struct Outcome {
             return !after.tasks.contains { $0.node == node && $0.state == "running" }
         case .activate, .demote, .promote, .removeNode: return true
         }
+    }
+
+    private func isActive(in cluster: ObservedCluster) -> Bool {
+        cluster.node(named: target)?.availability == "active"
     }
 
     private func hasConverged(_ service: ObservedCluster.Service) -> Bool {
