@@ -9,10 +9,9 @@ import Testing
 /// `Released/record.sh` describes the contents. The release was killed at the end, so
 /// the journal has commands after its last snapshot.
 struct ReleasedDataTests {
-    static let archives = ["4989208d", "6b996cd2", "7bd9de6f", "f37e3135", "ebc6354d", "74a2de51"]
-        .map {
-            $0 + "/home.tar.gz"
-        }
+    static let archives = [
+        "4989208d", "6b996cd2", "7bd9de6f", "f37e3135", "ebc6354d", "74a2de51", "8988094b",
+    ].map { $0 + "/home.tar.gz" }
 
     @Test(arguments: archives)
     func `the Engine API returns every object as that release did`(archive: String) throws {

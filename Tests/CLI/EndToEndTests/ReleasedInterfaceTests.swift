@@ -15,6 +15,7 @@ extension EndToEndTests {
             .appending(path: "Released")
         private static let releases = [
             "0.1.0", "4989208d", "6b996cd2", "7bd9de6f", "f37e3135", "ebc6354d", "74a2de51",
+            "8988094b",
         ].map {
             directory.appending(path: $0)
         }

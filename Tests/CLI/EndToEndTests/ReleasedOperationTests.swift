@@ -9,7 +9,11 @@ struct ReleasedOperationTests {
     private static let older = "6b996cd2/operations.tar.gz"
     private static let newer = "7bd9de6f/operations.tar.gz"
     private static let recent = "f37e3135/operations.tar.gz"
-    private static let newest = ["ebc6354d", "74a2de51"].map { $0 + "/operations.tar.gz" }
+    private static let newest = ["ebc6354d", "74a2de51", "8988094b"]
+        .map { $0 + "/operations.tar.gz" }
+    private static let stoppedStacks: [(String, String, String)] = newest.dropFirst().map {
+        ($0, "stack-stopped", "skep stack start shop")
+    }
 
     @Test(
         arguments: [older, newer, recent] + newest,
@@ -75,7 +79,7 @@ struct ReleasedOperationTests {
                 (archive, "stopped", "sed -i /node4/d stack.yml && skep deploy -c stack.yml shop"),
                 (archive, "restoring", "skep volume restore shop_data data.tar --replace"),
             ]
-        } + [(newest[1], "stack-stopped", "skep stack start shop")]
+        } + stoppedStacks
     )
     func `a stopped database starts on the node that its record names`(
         archive: String,
@@ -86,6 +90,28 @@ struct ReleasedOperationTests {
         try pipeline.output(of: command + " && skep wait shop")
 
         #expect(try pipeline.output(of: "skep ps shop_db").contains("node4"))
+        try pipeline.end()
+    }
+
+    @Test(arguments: [
+        ("pinned-update", "skep wait shop"),
+        ("pinned-maintenance", "touch repaired && skep maintenance --resume --steady 1s"),
+    ])
+    func `an operation with a temporary pin ends on the node with the data`(
+        operation: String,
+        command: String
+    ) throws {
+        let pipeline = try ReleasedHome(Self.newest[2], directory: operation).serve(speed: 30)
+        try #require(try spec(of: "shop_db", pipeline).contains("node.id == "))
+        try pipeline.output(of: command + " && skep wait shop && skep plan -c stack.yml shop")
+
+        let node = try JSONValue(bytes: Array(try pipeline.get("/nodes/node4").utf8))["ID"]?.text
+        let tasks = try JSONValue(bytes: Array(try pipeline.get("/tasks").utf8)).elements
+        let databases = tasks.filter { $0["Spec"]?["ContainerSpec"]?["Image"] == "postgres:16" }
+        let nodes = Set(databases.compactMap { $0["NodeID"]?.text })
+        #expect(nodes.count == 1 && nodes.first == node)
+        let finished = try spec(of: "shop_db", pipeline)
+        #expect(!finished.contains("skep.rollout") && !finished.contains("skep.maintenance"))
         try pipeline.end()
     }
 
@@ -120,6 +146,8 @@ struct ReleasedOperationTests {
         (recent, "canary", "before", "1.1", ""), (recent, "volume", "during", "1.1", ""),
         (newest[0], "canary", "before", "1.1", ""), (newest[0], "volume", "during", "1.1", ""),
         (newest[1], "canary", "before", "1.1", ""), (newest[1], "volume", "during", "1.1", ""),
+        (newest[2], "canary", "before", "1.1", ""), (newest[2], "volume", "during", "1.1", ""),
+        (newest[2], "pinned-update", "during", "1.1", ""),
         (older, "canary", "during", "1.2", "its release history"),
         (older, "drain", "during", "1.1", "its stack's last deployment"),
         (older, "volume", "during", "1.1", "its stack's last deployment"),

@@ -32,13 +32,21 @@ pause_update() {
     await "docker service ps shop_web | grep web:1.2"
     skep rollout pause shop_web
 }
+# Leaves db on node4 without a constraint, so that skep must pin it.
+remove_constraint() {
+    sed -i /node4/d stack.yml
+    docker service update -d --constraint-rm 'node.hostname == node4' shop_db
+    skep wait shop
+}
 
 for operation in canary pause supervise rollback drain rebalance maintenance volume moved deployment failed repaired \
-    stopped restoring stack-stopped; do
+    stopped restoring stack-stopped pinned-update pinned-maintenance; do
     mkdir -p "$work/operations/$operation"
     cd "$work/operations/$operation"
     export XDG_STATE_HOME=$PWD/state
     write_stack
+    [ $operation != pinned-update ] ||
+        sed -i 's/image: postgres:16/&\n    healthcheck: {test: "exit 0", interval: 60s}/' stack.yml
     serve --nodes 4 --managers 1 --seed 7 --speed 20
     [ $operation != rebalance ] || skep drain node2
     skep deploy -c stack.yml shop --wait
@@ -67,6 +75,16 @@ for operation in canary pause supervise rollback drain rebalance maintenance vol
             docker service update -d --constraint-rm 'node.hostname == node4' shop_db
             skep scale shop_db=0 --wait
             docker config inspect skep-data.shop_db >/dev/null
+            ;;
+        pinned-update)
+            remove_constraint
+            kill_when "has_label shop_db 'node.id == '" rollout restart shop_db --wait
+            has_label shop_db skep.rollout
+            ;;
+        pinned-maintenance)
+            remove_constraint
+            skep maintenance node4 --stop-in-place shop_db -- test -e repaired || true
+            has_label shop_db 'skep.maintenance.*node.id == '
             ;;
         stack-stopped) skep stack stop shop --wait; has_label shop_web skep.stopped ;;
         restoring)

@@ -16,11 +16,12 @@ export PATH=$checkout/.build/release:$PATH DOCKER_HOST=unix://$work/engine.sock 
 mkdir "$fixtures"
 cd "$fixtures"
 skep --experimental-dump-help | jq -r '
-    .command | recurse(.subcommands[]?) | ((.superCommands // []) + [.commandName] | join(" ")) as $path
-    | $path, (.arguments[]?.names[]? | "\($path) \(if .kind == "long" then "--" else "-" end)\(.name)")' |
-    sort -u > flags.txt
+    def flags: .arguments[]?.names[]? | "\(if .kind == "long" then "--" else "-" end)\(.name)";
+    def lines: (.commandName, .aliases[]?) as $name | $name, "\($name) \(flags, (.subcommands[]? | lines))";
+    .command | lines' | sort -u > flags.txt
 skep config keys | cut -d ' ' -f 1 | sort -u > actions.txt
-sed -n '/^## Commands/,$p' "$(find "$checkout/docs" -name keys.md)" | grep -oP '^\| `\K(stack rm|[a-z-]+)' | sort -u > commands.txt
+sed -n '/^## Commands/,$p' "$(find "$checkout/docs" -name keys.md)" |
+    grep -oP '(^\| |\(also |\G(?!^)`, )`\K[a-z-]+' | sort -u > commands.txt
 sed -n '/^enum ColumnID/,/^}/s/^    case //p' "$(git -C "$checkout" grep -l 'enum ColumnID' Sources | sed "s|^|$checkout/|")" |
     sed 's/.* = "\(.*\)"/\1/; s/, /\n/g' | sort > columns.txt
 awk '/^  \//{ path = $1; sub(/:$/, "", path) } /^    (get|put|post|delete|head):$/{ sub(/:/, ""); print toupper($1), path }' \
