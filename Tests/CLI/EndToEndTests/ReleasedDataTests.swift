@@ -29,9 +29,8 @@ struct ReleasedDataTests {
         try pipeline.end()
     }
 
-    @Test(arguments: archives)
-    func `commands keep their exit codes and JSON`(archive: String) throws {
-        let release = try ReleasedHome(archive)
+    @Test func `commands keep their exit codes and JSON`() throws {
+        let release = try ReleasedHome(ReleasedHome.supported + "/home.tar.gz")
         let pipeline = try release.serveAsRecorded()
         try release.compareCommands(in: pipeline)
         try pipeline.end()
@@ -41,6 +40,10 @@ struct ReleasedDataTests {
     func `interrupted work continues`(archive: String) throws {
         let release = try ReleasedHome(archive)
         let pipeline = try release.serveAsRecorded()
+        let deployments = try pipeline.output(of: "skep rollout history shop")
+        #expect(deployments.contains("first") && deployments.contains("second"))
+        #expect(try pipeline.output(of: "skep rollout history shop_web").contains("web:1.0"))
+
         try pipeline.output(of: "skep exec script touch /go")
         let logs = try pipeline.output(
             of: "until skep logs script | grep input; do sleep 0.1; done"

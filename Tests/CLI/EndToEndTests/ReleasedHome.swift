@@ -4,6 +4,9 @@ import Testing
 
 /// A home directory that a release wrote, as described in `Released/record.sh`.
 struct ReleasedHome {
+    /// The release whose documented interfaces must keep working.
+    static let supported = "8988094b"
+
     /// The JSON keys whose values scripts match on, unlike free text and measurements.
     private static let stableKeys: Set = [
         "Schema", "Status", "Severity", "Kind", "Check", "State", "Outcome", "Change", "Cause",

@@ -5,7 +5,7 @@ import TerminalKit
 import Testing
 
 extension EndToEndTests {
-    /// Tests that scripts and configuration written for a release keep working.
+    /// Tests that scripts for the supported release, and configuration of any release, keep working.
     ///
     /// The release's interfaces are recorded and must all still exist. Additions are allowed. The
     /// lists come from the released binary's `--experimental-dump-help` and `config keys`, and from
@@ -20,14 +20,13 @@ extension EndToEndTests {
             directory.appending(path: $0)
         }
 
-        /// Returns the lines of a list from all releases.
+        /// Returns the lines of a list from the supported release.
         private func recorded(_ name: String) throws -> Set<String> {
-            try Self.releases.reduce(into: []) { all, release in
-                let text = try String(contentsOf: release.appending(path: name), encoding: .utf8)
-                let lines = text.split(separator: "\n").map { String($0) }
-                #expect(lines.count > 30, "a list that says nothing")
-                all.formUnion(lines)
-            }
+            let file = Self.directory.appending(path: "\(ReleasedHome.supported)/\(name)")
+            let text = try String(contentsOf: file, encoding: .utf8)
+            let lines = text.split(separator: "\n").map { String($0) }
+            #expect(lines.count > 30, "the list is incomplete")
+            return Set(lines)
         }
 
         private func page(_ name: String) throws -> String {

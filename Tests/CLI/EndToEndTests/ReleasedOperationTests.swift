@@ -130,8 +130,8 @@ struct ReleasedOperationTests {
         try pipeline.end()
     }
 
-    @Test(arguments: [older, newer, recent] + newest)
-    func `commands keep their exit codes and JSON during a canary`(archive: String) throws {
+    @Test func `commands keep their exit codes and JSON during a canary`() throws {
+        let archive = ReleasedHome.supported + "/operations.tar.gz"
         let release = try ReleasedHome(archive, directory: "canary")
         let pipeline = try release.serve(speed: 30)
         try Wait.blocking(for: "the canary's first step") {

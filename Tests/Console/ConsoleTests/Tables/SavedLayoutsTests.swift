@@ -71,11 +71,10 @@ struct SavedLayoutsTests {
         #expect(SavedLayouts(text) == nil)
     }
 
-    @Test(arguments: ["0.1.0", "4989208d"])
-    func `recognizes every released column`(release: String) throws {
+    @Test func `recognizes every released column`() throws {
         let names = try String(
             contentsOf: Golden.root
-                .appending(path: "Tests/CLI/EndToEndTests/Released/\(release)/columns.txt"),
+                .appending(path: "Tests/CLI/EndToEndTests/Released/8988094b/columns.txt"),
             encoding: .utf8
         )
         .split(separator: "\n")
