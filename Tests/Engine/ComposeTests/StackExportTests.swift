@@ -33,6 +33,26 @@ import Testing
         return specs
     }
 
+    @Test(arguments: [false, true])
+    func `volumes whose names are not valid keys keep their names`(isExternal: Bool) throws {
+        // Replacing the invalid characters is not enough, because these keys would collide.
+        let file = service(
+            #"volumes: ["one:/a", "two:/b", "plain:/c"]"#,
+            top: """
+                volumes:
+                  one: {name: "data-{{.Task.Slot}}", external: \(isExternal)}
+                  two: {name: "data-{{.Task.Slot }}", external: \(isExternal)}
+                  plain: {name: data-__.Task.Slot__, external: \(isExternal)}
+                """
+        )
+        let before = try specs(of: load(file))
+        let exported = String(decoding: StackExport(before).files[0].bytes, as: UTF8.self)
+        let after = try specs(of: load(exported))
+        let mounts = after.services.flatMap(\.task.container.mounts)
+        #expect(mounts.count == 3)
+        #expect(mounts == before.services.flatMap(\.task.container.mounts))
+    }
+
     @Test(arguments: StackCases.names)
     func `an exported file deploys the same specs or produces a warning`(name: String) throws {
         let sources = try StackCases.files(of: name).map {

@@ -5,11 +5,13 @@ import SwarmModel
 struct ServiceExport {
     private let spec: ServiceSpec
     private let stack: StackSpecs
+    private let volumeKeys: [String: String]
     private var container: ContainerSpec { spec.task.container }
 
     init(_ spec: ServiceSpec, in export: StackExport) {
         self.spec = spec
         stack = export.stack
+        volumeKeys = export.volumeKeys
     }
 
     var key: String { String(spec.name.trimmingPrefix(stack.name + "_")) }
@@ -41,7 +43,7 @@ struct ServiceExport {
             process(&fields)
             surroundings(&fields)
             fields.put("ports", (spec.endpoint?.ports ?? []).map(Self.port))
-            fields.put("volumes", container.mounts.map(Self.mount))
+            fields.put("volumes", container.mounts.map(mount))
             fields.put("secrets", container.secrets.compactMap { Self.file($0.name, $0.file) })
             fields.put("configs", container.configs.compactMap { Self.file($0.name, $0.file) })
             fields.section("networks", networks)
@@ -133,10 +135,11 @@ struct ServiceExport {
         }
     }
 
-    private static func mount(_ mount: Mount) -> JSONValue {
-        .fields { fields in
+    private func mount(_ mount: Mount) -> JSONValue {
+        let volumeKey = mount.isNamedVolume ? volumeKeys[mount.source] : nil
+        return .fields { fields in
             fields.put("type", mount.kind.rawValue)
-            fields.put("source", mount.source)
+            fields.put("source", volumeKey ?? mount.source)
             fields.put("target", mount.target)
             fields.put("read_only", mount.readOnly)
             fields.section("bind") { $0.put("propagation", mount.bindPropagation) }

@@ -9,6 +9,8 @@ package struct StackExport {
     package static let fileName = "stack.yml"
 
     let stack: StackSpecs
+    /// The key in the file of each volume whose name is not a valid key, such as a template.
+    private(set) var volumeKeys: [String: String] = [:]
     private let externalNetworks: Set<String>
     private let externalConfigs: Set<String>
 
@@ -24,6 +26,12 @@ package struct StackExport {
         self.stack = stack
         self.externalNetworks = externalNetworks
         self.externalConfigs = externalConfigs
+        var taken = Set(volumes.keys)
+        for name in taken.sorted() where !Schema.Keys.names.matches(name) {
+            var key = String(name.map { Schema.Keys.names.matches(String($0)) ? $0 : "_" })
+            while !taken.insert(key).inserted { key += "_" }
+            volumeKeys[name] = key
+        }
     }
 
     /// The stack file and its config files, with paths relative to the same directory.
@@ -89,7 +97,9 @@ package struct StackExport {
                 for name in secrets { section.write(name, ["external": true]) }
             }
             file.section("volumes") { section in
-                for (name, mount) in volumes { section.write(name, Self.json(ofVolume: mount)) }
+                for (name, mount) in volumes {
+                    section.write(volumeKeys[name] ?? name, Self.json(ofVolume: mount))
+                }
             }
         }
     }
