@@ -2,6 +2,7 @@ import ArgumentParser
 import Basics
 import ClusterSession
 import Grammar
+import NodeAccess
 import Operations
 import Reports
 import SwarmModel
@@ -15,7 +16,8 @@ struct RestoreCommand: ScriptCommand {
         discussion: """
             Works on any swarm, and can be repeated. It never replaces or removes a service, \
             network or config. If a secret is missing, it names the secret and changes nothing. \
-            A service with local volumes starts on the nodes that had them.
+            A service with local volumes starts on the nodes that had them, and stays stopped \
+            if a volume is missing.
 
             Examples:
               skep restore swarm.tar --dry-run
@@ -98,6 +100,9 @@ struct RestoreCommand: ScriptCommand {
                 }
             }
             let snapshot = await session.snapshot()
+            if backup.hasLocalData(missingFrom: snapshot.store) {
+                options.inventories = await NodeEngines.using(session) { await $0.inventories() }
+            }
             let plan = try RestorePlan(backup, options, in: snapshot.store, now: snapshot.now)
             try output.print(Self.report(of: plan, backup), after: progress)
             guard plan.missing.isEmpty else {
@@ -107,17 +112,13 @@ struct RestoreCommand: ScriptCommand {
             }
             for refusal in plan.refusals { progress.warn("skep: \(refusal.message)") }
             guard plan.refusals.isEmpty else { throw CLIError("nothing was changed") }
-            if isDryRun, backup.hasLostServices { return .failed }
+            if isDryRun, backup.hasLostServices || !plan.stopped.isEmpty { return .failed }
             if isDryRun { return plan.hasChanges ? .changes : .done }
             try await session.writeGate.check()
             if plan.hasChanges { try await progress.confirm("Restore \(file)?") }
             var restore = OperationRunner(SwarmRestore(backup, options), accepted: options.accepted)
             try await OperationLoop(session: session, progress: progress).run(&restore)
-            for name in restore.pinned {
-                progress.warn(
-                    "\(name) is not running yet, so it stays pinned to the nodes with its volumes. Run skep cleanup once it runs."
-                )
-            }
+
             if let failure = restore.failure {
                 throw CLIError("\(failure). Fix the cause, and run the restore again.")
             }
@@ -126,6 +127,8 @@ struct RestoreCommand: ScriptCommand {
                     "the backup is restored without its lost services. Deploy them again, or also restore an earlier backup."
                 )
             }
+            for line in plan.stopped { progress.warn("skep: \(line)") }
+            if !plan.stopped.isEmpty { return .failed }
             if wait { return try await waitForServices(besides: snapshot.store, session, progress) }
             if plan.hasChanges {
                 progress.note(

@@ -49,6 +49,7 @@ struct StackExportCommand: ScriptCommand {
                 var copy = service
                 copy.spec =
                     service.approvedRelease(in: store, now: snapshot.now)?.spec ?? service.userSpec
+                copy.spec = copy.spec.pinned(by: service.spec.pin)
                 return copy
             }
             let stack = store.stackSpecs(of: approved, named: name)

@@ -90,6 +90,7 @@ struct DeployCommand: ScriptCommand {
         request.rollout.owner = .current()
         request.rollout.hasProbe = probe.maxErrors != nil
         request.message = message
+        request.waits = wait || probe.url != nil
         let ready = request
         if isDryRun {
             let run = ScriptRun(
@@ -145,11 +146,9 @@ extension RolloutWait {
         let store = await session.snapshot().store
         let canaries = services.filter { store.service($0.id)?.spec.canary != nil }
         guard !canaries.isEmpty else {
-            let pinned = services.filter {
-                $0.occasion == .change && store.service($0.id)?.spec.isPinnedForUpdate == true
-            }
-            return pinned.isEmpty
-                ? await currentProgress(at: watch) : try await supervise(RolloutWatch(pinned))
+            let followed = await followed(among: services.filter { $0.occasion == .change })
+            return followed.isEmpty
+                ? await currentProgress(at: watch) : try await supervise(RolloutWatch(followed))
         }
         watch = RolloutWatch(canaries)
         watch.stopsAtCanaryStep = true

@@ -62,13 +62,13 @@ struct RolloutWait: Sendable {
         return result
     }
 
-    /// Delays the start of services whose earlier containers still use their data.
-    func waitForContainers(of services: [Service]) async throws {
-        let wait = ContainerWait(before: services, in: await session.snapshot())
-        if wait.isOver { return }
-        var loop = OperationLoop<ContainerWait>(session: session, progress: progress)
-        loop.isStopped = isStopped
-        try await loop.run(wait)
+    /// The services for which a command without `--wait` must stay.
+    func followed(among services: [ServiceWatch]) async -> [ServiceWatch] {
+        let snapshot = await session.snapshot()
+        return services.filter {
+            snapshot.store.service($0.id)?.needsFollowing(in: snapshot.store, now: snapshot.now)
+                == true
+        }
     }
 
     /// Stays only as long as a temporary change needs skep, for a command without `--wait`.

@@ -40,11 +40,7 @@ struct StackRunner: Sendable {
     func deploy(_ request: StackRequest) async throws -> Outcome {
         var work = self
         work.wait.gates = request.rollout.gates
-        // A staged deployment keeps each service with its data.
-        await warnOfHarm(request)
-        try await wait.waitForContainers(
-            of: request.restartedServices(in: session.snapshot().store)
-        )
+        await warnOfBrokenRoutes(request)
         let snapshot = await session.snapshot()
         var deployment = try await beforeAnyChange {
             try StackDeployment(
@@ -72,9 +68,6 @@ struct StackRunner: Sendable {
 
     /// Pass `checksImages` unless a preview has already checked them.
     func undo(_ rollback: StackRollback, checksImages: Bool) async throws -> Outcome {
-        try await wait.waitForContainers(
-            of: session.snapshot().store.services(of: .stack(rollback.stack))
-        )
         var deployment = StackDeployment(
             rollback,
             owner: .current(),
@@ -87,23 +80,14 @@ struct StackRunner: Sendable {
         return try await run(deployment)
     }
 
-    /// Warns about routes that break, and tasks that can start away from their data.
-    private func warnOfHarm(_ request: StackRequest) async {
+    private func warnOfBrokenRoutes(_ request: StackRequest) async {
         let store = await session.snapshot().store
-        let services = request.serviceNames.compactMap { store.service(named: $0) }
-        let risksData =
-            !request.rollout.isStaged
-            && services.contains {
-                !$0.spec.dataMounts().protected.names(of: .named, .perTask).isEmpty
-            }
         // A forecast delays the deployment.
-        guard risksData || store.services.contains(where: \.spec.isProxy) else { return }
+        guard store.services.contains(where: \.spec.isProxy) else { return }
         let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
             try await session.rehearse(request.dryRun)
         }
-        for warning in expected?.warnings ?? []
-        where warning.cause == .unreachable
-            || risksData && [.data, .unknown].contains(warning.cause)
+        for warning in expected?.warnings ?? [] where [.unreachable, .data].contains(warning.cause)
         {
             progress.warnOnce(warning.message)
         }

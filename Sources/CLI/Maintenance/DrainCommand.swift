@@ -1,4 +1,5 @@
 import ArgumentParser
+import Basics
 import ClusterSession
 import Grammar
 import Localization
@@ -14,13 +15,14 @@ struct DrainCommand: ScriptCommand {
         abstract: "Move all tasks off a node.",
         discussion: """
             Docker's own drain stops tasks before their replacements run. With --safe, each \
-            replacement starts first, except for services that write data. A safe drain does \
-            not start if it would harm a service, its data or the quorum, unless you accept \
-            that risk.
+            replacement starts first, except for services that write data. No drain takes a \
+            service off its data unless you accept that risk, and a safe drain also protects \
+            the other services and the quorum.
 
             Examples:
               skep drain node3 --wait
               skep drain node3 --safe --dry-run
+              skep drain node3 --stop-in-place db
               skep drain node3 --safe --accept data:cache
             """
     )
@@ -35,7 +37,7 @@ struct DrainCommand: ScriptCommand {
 
     func validate() throws {
         guard safe || change.isDryRun || !drainOptions.impliesSafeDrain else {
-            throw ValidationError("--accept and --parallel require --safe or --dry-run")
+            throw ValidationError("--parallel and this --accept require --safe or --dry-run")
         }
     }
 
@@ -48,7 +50,7 @@ struct DrainCommand: ScriptCommand {
             let options = SafeDrain.Options(
                 for: node,
                 parallelism: drainOptions.parallel,
-                accepted: drainOptions.accept
+                accepted: drainOptions.accept + (try await stoppedInPlace(on: node, nodes))
             )
             let runner = DrainRunner(nodes: nodes, options: options)
             if change.isDryRun { return try await report(of: node, runner, progress) }
@@ -69,6 +71,23 @@ struct DrainCommand: ScriptCommand {
         }
     }
 
+    private func stoppedInPlace(on node: Node, _ nodes: NodeRunner) async throws -> [RiskAcceptance]
+    {
+        let snapshot = await nodes.session.snapshot()
+        let known = ServiceSelection(in: snapshot.store, nodes.progress)
+        return try arguments.stoppedInPlace.map { name in
+            let service = try known.one(name)
+            let location = DataLocation(of: service, in: snapshot.store, now: snapshot.now)
+            if let warning = location.discardWarning { throw CLIError(warning.english) }
+            guard location.staysWithData || !location.uncertainData.isEmpty else {
+                throw CLIError(
+                    "\(service.name) does not stay with local data, so the drain moves it. Remove --stop-in-place \(name)."
+                )
+            }
+            return RiskAcceptance(stoppingInPlace: service.name)
+        }
+    }
+
     /// Drains a node safely, unless there is a risk that the user has not accepted.
     static func drain(_ node: Node, _ runner: DrainRunner, isDryRun: Bool = false) async throws
         -> SkepExitCode
@@ -80,6 +99,13 @@ struct DrainCommand: ScriptCommand {
             progress.warn("skep: cannot drain \(node.displayName) safely:")
             for risk in refused { progress.warn("  \(risk.message)") }
             for fix in refused.flatMap(\.fixes) { progress.warn(fix.text.english) }
+            let stoppable = refused.filter { $0.kind == .data }.compactMap(\.service).uniqued()
+            if !stoppable.isEmpty {
+                let options = stoppable.map { "--stop-in-place " + QuotedCommand.quoted($0) }
+                progress.warn(
+                    "To keep the data until the node is back, add \(options.joined(separator: " "))"
+                )
+            }
             let flags = Risk.acceptFlags(for: refused, node: node.displayName)
             progress.warn("To drain it anyway, add \(flags)")
             return .failed
@@ -122,8 +148,10 @@ struct DrainCommand: ScriptCommand {
             list: "Risks",
             titles: risks.isEmpty ? [] : ["", "RISK", "IMPACT"]
         )
-        // Only another operation stops Docker's drain.
-        let refused = runner.refused(risks, on: node).filter { safe || $0.kind == .operation }
+        let refused =
+            safe
+            ? runner.refused(risks, on: node)
+            : await runner.plan(draining: node).refusals.map(\.risk)
         let question = "\(safe ? "Safe drain of" : "Drain") node \(node.displayName)"
         response.facts = [
             .init(key: "Node", value: .string(node.displayName)),

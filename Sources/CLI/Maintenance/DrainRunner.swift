@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Localization
 import NodeAccess
 import Operations
 import Reports
@@ -20,12 +21,13 @@ struct DrainRunner: Sendable {
         let snapshot = await nodes.session.snapshot()
         nodes.progress.show("computing the forecast for \(node.displayName)")
         var forecast = try await nodes.session.rehearse(
-            Risk.dryRun(draining: node, parallelism: options.parallelism)
+            Risk.dryRun(draining: node, parallelism: options.parallelism, besides: options.accepted)
         )
         let inventories = await inventories(of: node, in: snapshot.store)
         let risks =
             Risk.operations(on: node, in: snapshot, for: requester)
             + Risk.all(draining: node, in: snapshot, forecast: forecast, inventories: inventories)
+            .filter { !options.accepted.stopsInPlace($0.service ?? "") }
         forecast.obstacles = []
         return (
             risks,
@@ -41,15 +43,20 @@ struct DrainRunner: Sendable {
     /// Forecasts Docker's drain.
     func plainRisks(of node: Node) async throws -> (risks: [Risk], expected: ExpectedResult) {
         let snapshot = await nodes.session.snapshot()
-        let forecast = try await nodes.session.forecast(Self.request(draining: node, in: snapshot))
+        let plan = await plan(draining: node)
+        let forecast = try await nodes.session.forecast(ForecastRequest(plan.simulatedWrites))
         let expected = await ExpectedResult(
             forecast,
             before: snapshot.store,
             inventories: inventories(of: node, in: snapshot.store),
             nodes.progress
         )
+        let refused = plan.refusals.map(\.risk)
         let risks =
-            Risk.operations(on: node, in: snapshot) + expected.warnings
+            refused
+            + expected.warnings.filter { warning in
+                !refused.contains { $0.cause == warning.cause && $0.service == warning.service }
+            }
         return (risks, expected)
     }
 
@@ -60,10 +67,13 @@ struct DrainRunner: Sendable {
         )
     }
 
-    private static func request(draining node: Node, in snapshot: ClusterSnapshot)
-        -> ForecastRequest
-    {
-        ForecastRequest(NodeRequest(.availability(.drain), of: node.id).plan(in: snapshot).commands)
+    func plan(draining node: Node) async -> ChangePlan {
+        let snapshot = await nodes.session.snapshot()
+        return await NodeRequest(.availability(.drain), of: node.id).plan(
+            in: snapshot,
+            accepting: options.accepted,
+            inventories: inventories(of: node, in: snapshot.store)
+        )
     }
 
     func refused(_ risks: [Risk], on node: Node) -> [Risk] {
@@ -91,32 +101,26 @@ struct DrainRunner: Sendable {
     ///
     /// Its tasks stop before their replacements run.
     func drainPlainly(_ node: Node, waits: Bool) async throws {
-        let snapshot = await nodes.session.snapshot()
-        try NodeRequest(.availability(.drain), of: node.id).plan(
-            in: snapshot,
-            accepting: options.accepted
-        ).checked()
-        await warnOfHarm(to: node, in: snapshot)
+        let plan = await plan(draining: node)
+        for refusal in plan.refusals.dropFirst() { nodes.progress.warn("skep: \(refusal.message)") }
+        try plan.checked()
+        for pin in plan.pins { nodes.progress.warn(pin.english) }
+        await warnOfHarm(of: plan, to: node)
         try await nodes.update(node.id, .availability(.drain), accepting: options.accepted)
         if waits { try await waitUntilEmpty(node) }
     }
 
-    private func warnOfHarm(to node: Node, in snapshot: ClusterSnapshot) async {
+    private func warnOfHarm(of plan: ChangePlan, to node: Node) async {
+        let snapshot = await nodes.session.snapshot()
         guard snapshot.runningTasks(on: node.id) > 0 else { return }
-        let expected = await ExpectedResult(
-            before: snapshot.store,
-            inventories: inventories(of: node, in: snapshot.store),
-            nodes.progress
-        ) {
+        let expected = await ExpectedResult(before: snapshot.store, nodes.progress) {
             () throws(EngineError) in
-            try await nodes.session.forecast(Self.request(draining: node, in: snapshot))
+            try await nodes.session.forecast(ForecastRequest(plan.simulatedWrites))
         }
         // The cluster's own response reports a rejection.
-        let warnings = expected?.warnings.filter { $0.cause != .rejected } ?? []
-        let named = warnings.filter { $0.cause == .data }.map(\.service)
-        let others = Risk.abandonedData(on: node, in: snapshot.store)
-            .filter { !named.contains($0.service) }
-        for risk in warnings + others { nodes.progress.warn(risk.message) }
+        for risk in expected?.warnings ?? [] where risk.cause != .rejected {
+            nodes.progress.warn(risk.message)
+        }
     }
 
     /// Waits until a draining node has no running tasks.

@@ -40,7 +40,7 @@ struct MaintenanceCheck {
         let stopped = plan.servicesToStop(on: node.id, in: store)
         for service in stopped where service.spec.marker?.kind != .maintenance {
             do {
-                _ = try PinnedService.pin(service, to: node.id, in: store)
+                _ = try StopInPlace.mark(service, on: node.id, in: store)
                 warnings.append("\(service.name) stops on this node until the node is back.")
             } catch {
                 errors.append("\(service.name): \(error.message)")
@@ -124,7 +124,7 @@ extension NodeCommandLine.Rejection {
     }
 }
 
-extension PinnedService.Rejection {
+extension StopInPlace.Rejection {
     var message: String {
         switch self {
         case .unevenReplicas:

@@ -38,6 +38,7 @@ struct ActivateCommand: ScriptCommand {
             for name in names { found.append(try await nodes.node(called: name)) }
             let inactive = found.filter { $0.spec.availability != .active }
             try ChangePlan(
+                inactive.map { $0.updating { $0.availability = .active } },
                 using: inactive.map { .availability($0.id) },
                 by: Requester(accepting: risks.accept),
                 in: await session.snapshot()

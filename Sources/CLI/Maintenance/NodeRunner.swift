@@ -43,6 +43,7 @@ struct NodeRunner: Sendable {
     }
 
     func pause() async throws {
-        try await Task.sleep(for: await session.snapshot().pollingInterval)
+        await StepPause.wait(session.snapshot().pollingInterval, false)
+        try Task.checkCancellation()
     }
 }

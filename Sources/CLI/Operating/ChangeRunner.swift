@@ -37,8 +37,6 @@ struct ChangeRunner: Sendable {
         _ requests: [any ChangeRequest],
         finish: ((RolloutWatch) async throws -> SkepExitCode)? = nil
     ) async throws -> SkepExitCode {
-        let starting = await startedServices(by: requests)
-        if !isDryRun { try await wait.waitForContainers(of: starting) }
         let before = await session.snapshot()
         let inventories = await inventories(for: requests, in: before)
         var work = requests.map {
@@ -96,12 +94,12 @@ struct ChangeRunner: Sendable {
             work.map(\.request)
         )
         if let finish { return try await finish(watch) }
-        let isTemporary =
-            drafts.contains { $0.joinsRollback || !$0.rollbacks.isEmpty }
-            || sent.values.contains {
-                $0.isPinnedForUpdate || $0.stoppedCount != nil && $0.mode.replicas != 0
-            } || drafts.flatMap(\.services).contains(where: \.isPartlyStarted)
-        guard !waits, isTemporary, await wait.needsSupervision(watch) else {
+        let rollsBack = drafts.contains { $0.joinsRollback || !$0.rollbacks.isEmpty }
+        let isSupervised = rollsBack ? await wait.needsSupervision(watch) : false
+        let starting = drafts.flatMap(\.services).filter(\.isPartlyStarted).map(\.id)
+        let changed = watch.services.filter { sent[$0.id] != nil || starting.contains($0.id) }
+        let followed = await wait.followed(among: changed)
+        guard !waits, isSupervised || !followed.isEmpty else {
             return try await output.finish(watch, waits: waits, wait)
         }
         return try await output.finish(wait.supervise(watch), after: progress)
@@ -132,18 +130,6 @@ struct ChangeRunner: Sendable {
         }
     }
 
-    private func startedServices(by requests: [any ChangeRequest]) async -> [Service] {
-        let snapshot = await session.snapshot()
-        guard
-            snapshot.store.services.contains(where: {
-                snapshot.store.isStopping($0, now: snapshot.now)
-            })
-        else { return [] }
-        return requests.flatMap { $0.plan(in: snapshot, accepting: accepted).effects }.filter {
-            $0.addedSlots > 0
-        }.map(\.service)
-    }
-
     private func inventories(for requests: [any ChangeRequest], in snapshot: ClusterSnapshot) async
         -> NodeInventories
     {
@@ -159,7 +145,7 @@ struct ChangeRunner: Sendable {
         for plan in plans {
             describe(plan, withFields: isComplete || !plan.draft.rollbacks.isEmpty, in: store)
         }
-        let commands = plans.flatMap(\.commands)
+        let commands = plans.flatMap(\.simulatedWrites)
         if commands.isEmpty, isComplete { progress.note("No changes.") }
         // Every moment before a pause lets the update replace more tasks.
         guard commands.contains(where: { isComplete || $0.spec?.marker?.kind != .pause }),

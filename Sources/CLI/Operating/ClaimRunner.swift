@@ -215,7 +215,7 @@ struct ClaimRunner: Sendable {
             )
             return .done
         }
-        let pinned = store.services.filter { PinnedService.isPinned($0, to: node.id) }
+        let pinned = store.services.filter { StopInPlace.holds($0, on: node.id) }
         try await nodes.cancelMoves(from: node)
         let end = try await unpin(pinned)
         try await nodes.update(node.id, .availability(stop.availability ?? .active))

@@ -40,12 +40,17 @@ extension ClusterSession {
                         admitted,
                         options: options,
                         isRollback: !plan.draft.rollbacks.isEmpty
-                    )
+                    ) { status in
+                        progress.show(status)
+                        await StepPause.wait(self.snapshot().pollingInterval, false)
+                        return !Task.isCancelled
+                    }
                     for warning in outcome.warnings {
                         progress.warnOnce(warning.hasPrefix(name) ? warning : "\(name): \(warning)")
                     }
                     applied.append(admitted.command)
                 } catch {
+                    try Task.checkCancellation()
                     // Another skep has removed the service.
                     if case .removeService = admitted.command, error.status == 404 { continue }
                     guard error.message.contains("out of sequence") else {

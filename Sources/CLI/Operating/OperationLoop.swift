@@ -1,5 +1,3 @@
-import SwarmStore
-import Localization
 import Basics
 import ClusterSession
 import Operations
@@ -50,7 +48,7 @@ struct OperationLoop<Work: ClusterOperation> {
         var interruption: (any Error)?
         var lastError: String?
         var removesOrphans = true
-        var updated: [ServiceID] = []
+
         repeat {
             if Task.isCancelled || isStopped(), interruption == nil {
                 interruption = CancellationError()
@@ -72,7 +70,7 @@ struct OperationLoop<Work: ClusterOperation> {
                 runner.receive(result, now: await session.snapshot().now)
             }
             if commands.first?.command.service != nil { removesOrphans = false }
-            updated += commands.compactMap(\.command.service)
+
             if let error = runner.lastError, error != lastError, runner.rejection == nil,
                 !Task.isCancelled
             {
@@ -90,16 +88,6 @@ struct OperationLoop<Work: ClusterOperation> {
         } while !runner.isOver
         await effects.stop()
         if let interruption { throw interruption }
-        await warnOfKeptConstraints(in: updated.uniqued())
-    }
-
-    private func warnOfKeptConstraints(in services: [ServiceID]) async {
-        let snapshot = await session.snapshot()
-        for service in services.compactMap({ snapshot.store.service($0) })
-        where service.spec.marker == nil && service.previousSpec?.marker != nil {
-            let tomorrow = WriteEffect(resending: service, in: snapshot.store, now: snapshot.now)
-            if let warning = tomorrow.leftoverWarning { progress.warnOnce(warning.english) }
-        }
     }
 
     /// Shows the operation's status, or why it cannot continue.
@@ -117,6 +105,12 @@ struct OperationLoop<Work: ClusterOperation> {
         CommandOutcome, EngineError
     >] {
         if commands.isEmpty { return [] }
+        let interruption = Interruption()
+        let exitPause: ExitPause = { [session, progress, isStopped] status in
+            progress.show(status)
+            await StepPause.wait(session.snapshot().pollingInterval, false)
+            return !Task.isCancelled && !isStopped() && !interruption.isSet.load(ordering: .relaxed)
+        }
         let requests = Task { [session, progress, concurrentRequests] in
             await Array(commands.indices).mapAtOnce(atMost: concurrentRequests) {
                 index -> Result<CommandOutcome, EngineError> in
@@ -124,7 +118,8 @@ struct OperationLoop<Work: ClusterOperation> {
                     let outcome = try await session.send(
                         commands[index],
                         options: options[index],
-                        removesOrphans: removesOrphans && index == 0
+                        removesOrphans: removesOrphans && index == 0,
+                        pause: exitPause
                     )
                     if commands[index].command.startsRollback {
                         outcome.warnings.forEach(progress.warnOnce)
@@ -135,9 +130,20 @@ struct OperationLoop<Work: ClusterOperation> {
                 }
             }
         }
-        guard abandonsRequests, !Task.isCancelled else { return await requests.value }
+        guard abandonsRequests, !Task.isCancelled else {
+            return await withTaskCancellationHandler {
+                await requests.value
+            } onCancel: {
+                interruption.isSet.store(true, ordering: .relaxed)
+            }
+        }
         return await requests.valueUnlessCanceled ?? commands.map { _ in .failure(.canceled) }
     }
+}
+
+/// Ends the wait for an old container in a request that is otherwise not canceled.
+private final class Interruption: Sendable {
+    let isSet = Atomic(false)
 }
 
 /// The pause between two steps of an operation, in which a test can advance a simulated clock instead.

@@ -271,15 +271,16 @@ extension ChangeOptions {
                     "the nodes of a local cluster have no engines to copy volumes between"
                 )
             }
-            if !isDryRun {
-                let users = await session.snapshot().store.services.users(ofVolume: volume).filter {
-                    $0.spec.marker == nil
-                }
-                try await RolloutWait(session: session, progress: progress).waitForContainers(
-                    of: users
-                )
-            }
             let nodes = NodeRunner(session: session, progress: progress)
+            try await nodes.wait { snapshot in
+                let stopping = snapshot.store.services.users(ofVolume: volume).first {
+                    $0.spec.marker == nil && $0.spec.task.writesData
+                        && snapshot.store.isStopping($0, now: snapshot.observed)
+                }
+                guard let stopping, !isDryRun else { return true }
+                progress.show("waiting for \(stopping.name) to exit")
+                return false
+            }
             return try await NodeEngines.using(session) { engines in
                 try await body(
                     VolumeRunner(nodes: nodes, engines: engines, volume: volume, accepted: accepted)

@@ -9,6 +9,17 @@ package struct DrainArguments: SharedArguments {
     @Flag(help: "Start each replacement task before stopping the old task. Implies --wait.")
     package var safe = false
 
+    @Option(
+        name: .customLong("stop-in-place"),
+        parsing: .singleValue,
+        help: ArgumentHelp(
+            "Stop a service with local data until the node is active again. Can be repeated.",
+            valueName: "service"
+        ),
+        completion: .services
+    )
+    package var stoppedInPlace: [String] = []
+
     @OptionGroup package var drainOptions: DrainOptions
 
     package init() {}
@@ -39,7 +50,7 @@ package struct DrainOptions: ParsableArguments {
 
     /// Whether an option was given that only a safe drain has.
     package var impliesSafeDrain: Bool {
-        parallel != nil || accept.contains { $0.kind != .operation }
+        parallel != nil || accept.contains { ![.operation, .data].contains($0.kind) }
     }
 
     package init() {}

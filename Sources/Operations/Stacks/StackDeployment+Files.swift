@@ -139,6 +139,7 @@ extension StackNote {
     fileprivate var isWarning: Bool {
         switch self {
         case .moved, .wave, .canary: false
+        case .pin(_, let isNew): isNew
         case .unknown, .lastStep, .endsCanary, .risk, .keptSettings, .keptVolume: true
         }
     }

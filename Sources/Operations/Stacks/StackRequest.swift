@@ -17,6 +17,8 @@ package struct StackRequest: Hashable, Sendable {
     /// The message to record in the history.
     package var message = ""
     package var allowsNoEligibleNode = false
+    /// Whether the command waits until the services run.
+    package var waits = false
     package var inventories = NodeInventories()
     var facts = StackFacts()
 
@@ -80,14 +82,18 @@ package struct StackRequest: Hashable, Sendable {
     /// The full names, with the stack prefix, of the services that exist after the deployment.
     package var serviceNames: [String] { stack.services.map { name.scoped($0.name) } }
 
-    /// The services that the deployment starts, stops or gives new tasks.
+    /// The services that the deployment creates, starts, stops or gives new tasks.
     package func restartedServices(in store: Store) -> [Service] {
-        guard serviceNames.contains(where: { store.service(named: $0) != nil }) else { return [] }
         // A refused step has no command.
         var lenient = self
         lenient.rollout.accepted.append(RiskAcceptance(.data))
         return StackSteps(lenient, in: store).services(resolver: nil).compactMap {
-            $0.command?.restartedService(in: store)
+            guard case .createService(let spec)? = $0.command else {
+                return $0.command?.restartedService(in: store)
+            }
+            let service = Service(planned: spec)
+            return DataLocation(of: service, mounting: spec, in: store, now: store.now)
+                .staysWithData ? service : nil
         }
     }
 

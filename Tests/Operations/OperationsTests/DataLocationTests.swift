@@ -37,7 +37,7 @@ struct DataLocationTests {
         let update = try cluster.update { $0.mode = .replicated(replicas: replicas) }
         return ChangePlan(
             [update],
-            by: Requester(.deployment, followsDocker: true),
+            by: Requester(.deployment),
             in: cluster.snapshot
         )
     }
@@ -134,7 +134,9 @@ struct DataLocationTests {
             let plan = ServiceRequest(kind, of: service.id).plan(in: cluster.snapshot)
             #expect(plan.refusals.isEmpty && plan.pins.isEmpty && plan.warnings.isEmpty)
         }
-        #expect(DataUse(of: service, on: home.id, in: cluster.store).localVolumes == [])
+        #expect(
+            DataLocation(of: service, in: cluster.store, now: cluster.store.now).localData == []
+        )
     }
 
     @Test func `each change that stops a task warns about the volume of a database's image`() throws

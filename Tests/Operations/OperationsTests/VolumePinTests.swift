@@ -169,7 +169,7 @@ struct VolumePinTests {
         #expect(Claim.all(in: cluster.store, now: cluster.now).map(\.name) == ["pin/web"])
         let other = try #require(cluster.store.nodes.first { $0.id != homes[0] })
         _ = try VolumeMovePlan(volume: "data", to: other, in: cluster.store)
-        _ = try PinnedService.pin(cluster.service(), to: homes[0], in: cluster.store)
+        _ = try StopInPlace.mark(cluster.service(), on: homes[0], in: cluster.store)
         let scale = try #require(plan(.scale(2)).admitted().first?.command.spec)
         #expect(scale.task.placement.constraints == [])
     }

@@ -42,7 +42,7 @@ struct SequenceCause: Sendable {
         guard let old = snapshot.store.service(named: SequenceStack.main),
             let spec = swarm.main?.spec
         else { return [] }
-        var requester = Requester(followsDocker: true)
+        var requester = Requester()
         requester.inventories = await NodeEngines.inventories(for: [old], in: session)
         let plan = ChangePlan([old.updating(to: spec.withoutMarker)], by: requester, in: snapshot)
         let kinds: [Risk.Cause: String] = [.data: "data", .secondWriter: "writers"]

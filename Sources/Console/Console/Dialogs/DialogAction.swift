@@ -25,7 +25,7 @@ extension DialogAction {
     /// Creates the action that sends a plan's commands, or returns `nil` if there is nothing to do.
     init?(sending plan: ChangePlan) {
         guard !plan.commands.isEmpty || plan.draft.joinsRollback else { return nil }
-        self.init(plan: plan, forecast: ForecastPlan(plan.commands)) { model, confirmation in
+        self.init(plan: plan, forecast: ForecastPlan(plan.simulatedWrites)) { model, confirmation in
             let effects = model.send(plan, confirmation)
             guard plan.commands.count == 1,
                 case .updateService(let id, _, let spec) = plan.commands[0],

@@ -17,17 +17,20 @@ extension DialogBuilder {
         for warning in plan.warnings {
             contents.warn(warning.text, isWorst: warning.worstCase <= .dataLoss)
         }
-        for refusal in plan.refusals where !contents.suggestions.contains(refusal.remedy) {
+        for refusal in plan.refusals {
             contents.needsAcceptance = true
             contents.warn(refusal.reason, isWorst: refusal == plan.refusals.first)
-            contents.suggestions.append(refusal.remedy)
+            let isOffered = refusal.risk.cause == .data && !contents.offers.isEmpty
+            if !isOffered, !contents.suggestions.contains(refusal.remedy) {
+                contents.suggestions.append(refusal.remedy)
+            }
         }
-        if action.isVerbatim, !plan.pins.isEmpty {
+        if action.isVerbatim, plan.needsPreparation {
             contents.warn(
                 "skep sends this change as you wrote it, so a task can start without its data."
             )
             contents.needsAcceptance = true
-        } else {
+        } else if !action.isVerbatim {
             for pin in plan.pins { contents.addLine(pin) }
         }
         for stack in stacks(reverting: plan, of: change) {
@@ -69,7 +72,7 @@ extension DialogBuilder {
     }
 
     func plan(_ kind: NodeRequest.Kind, of node: Node) -> ChangePlan {
-        NodeRequest(kind, of: node.id).plan(in: cluster.snapshot)
+        NodeRequest(kind, of: node.id).plan(in: cluster.snapshot, inventories: cluster.inventories)
     }
 
     /// Returns the contents that describe a plan.

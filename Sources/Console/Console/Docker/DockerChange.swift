@@ -140,7 +140,7 @@ extension DialogBuilder {
             let request = action.plan.flatMap { $0.draft.subject.isEmpty ? nil : $0 }
             let typed = ChangePlan(
                 change.commands,
-                by: .verbatim(followsDocker: true),
+                by: .verbatim,
                 in: cluster.snapshot
             )
             // The command line sends its own commands, once `agree(to:)` has confirmed them.

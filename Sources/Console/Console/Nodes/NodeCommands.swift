@@ -64,7 +64,7 @@ enum NodeCommands {
             words.insert("--parallel", at: index)
         }
         guard let arguments: DrainArguments = try call.parsed(words),
-            arguments.drainOptions.accept.isEmpty,
+            arguments.drainOptions.accept.isEmpty, arguments.stoppedInPlace.isEmpty,
             arguments.safe || arguments.drainOptions.parallel == nil
         else { return try model.runSubcommand(call) }
         let node = try model.resolver().node(arguments.name)

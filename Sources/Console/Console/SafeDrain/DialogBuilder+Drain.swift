@@ -90,7 +90,7 @@ extension DialogBuilder {
             .filter { awaited[$0.service ?? ""] == nil }
         }
         options.accepted = contents.risks(nil).filter { $0.kind == .data }.map { $0.acceptance() }
-        contents.needsAcceptance = !options.accepted.isEmpty
+        contents.needsAcceptance = !options.accepted.isEmpty || !servicesWithData(on: node).isEmpty
         contents.action = action(draining: node.id, options)
         if node.spec.availability == .drain {
             contents.rejection =
@@ -118,7 +118,7 @@ extension DialogBuilder {
     /// Names the services that any drain takes down, because they can run on no other node.
     private func addBoundServices(of node: Node, to contents: inout DialogContent) {
         let bound = Risk.replicatedServices(on: node, in: store).filter {
-            $0.isBound(to: node.id, in: store)
+            $0.spec.pin == nil && $0.isBound(to: node.id, in: store)
         }
         guard let first = bound.first else { return }
         let name = node.displayName
@@ -135,7 +135,7 @@ extension DialogBuilder {
             contents.warn(
                 "\(Amount.list(bound.map(\.name), limit: bound.count)) can run only on \(name), so they will be down until the node returns."
             )
-        } else if DataUse(of: first, on: node.id, in: store).localVolumes.isEmpty {
+        } else if location(of: first).dataOnNode.isEmpty {
             contents.warn(
                 "\(first.name) can run only on \(name), so it will be down until the node returns."
             )
@@ -164,7 +164,7 @@ extension DialogBuilder {
             ]
         }
         for service in services {
-            guard let volume = DataUse(of: service, on: node.id, in: store).localVolumes.first,
+            guard let volume = location(of: service).volumes.first,
                 VolumeMovePlan.isPossible(for: volume, of: service, on: node.id, in: store)
             else { continue }
             contents.offers.append(
@@ -200,7 +200,7 @@ extension DialogBuilder {
                 )
                 if service.isGlobal { continue }
                 // A pin also marks the outage as planned, and protects the waiting task.
-                let canPin = (try? PinnedService.pin(service, to: node.id, in: store)) != nil
+                let canPin = (try? StopInPlace.mark(service, on: node.id, in: store)) != nil
                 let outage = RiskAcceptance(.constraint, name: service.name)
                 options.append(canPin ? "--stop-in-place=\(service.name)" : "--accept=\(outage)")
             } else if isOnlyTask, !DataUse(of: service, on: node.id, in: store).allowsOverlap {
@@ -212,8 +212,12 @@ extension DialogBuilder {
 
     func servicesWithData(on node: Node) -> [Service] {
         Risk.replicatedServices(on: node, in: store).filter {
-            !DataUse(of: $0, on: node.id, in: store).localVolumes.isEmpty
+            !location(of: $0).endangeredData(on: node.id).isEmpty
         }
+    }
+
+    private func location(of service: Service) -> DataLocation {
+        DataLocation(of: service, in: store, now: cluster.snapshot.now)
     }
 
     private func safeDrainDocker(_ node: Node) -> QuotedCommand {

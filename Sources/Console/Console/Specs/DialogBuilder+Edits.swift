@@ -43,7 +43,7 @@ extension DialogBuilder {
         let command = edit.command(for: reference, version: version, in: store)
         contents.action = DialogAction(
             plan: command.map {
-                ChangePlan([$0], by: .verbatim(followsDocker: false), in: cluster.snapshot)
+                ChangePlan([$0], by: .verbatim, in: cluster.snapshot)
             },
             forecast: command.map { ForecastPlan([$0]) } ?? .without(.unreadable),
             isVerbatim: true

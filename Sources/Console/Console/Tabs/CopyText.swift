@@ -45,7 +45,7 @@ enum CopyText {
                 in: store,
                 now: cluster.snapshot.now
             )
-            let names = location.localData + [location.anonymousDatabase].compactMap(\.self)
+            let names = location.dataOnNode
             guard !names.isEmpty else { continue }
             let running = store.tasks(of: service.id).filter(\.isServing).compactMap(\.nodeID)
             let nodes = (location.localData.isEmpty ? running : location.nodes)?.uniqued().map {

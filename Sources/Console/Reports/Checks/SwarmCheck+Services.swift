@@ -9,7 +9,8 @@ import SwarmStore
 extension SwarmCheck {
     static let services: [SwarmCheck] =
         [
-            restartWindow, startFirst, unpinnedVolume, leftoverConstraint, anonymousDatabase,
+            restartWindow, startFirst, unpinnedVolume, pinNotInFile, proxyVolume, rejoinedHome,
+            splitVolume, anonymousDatabase,
             twoWriters, movingTag,
         ]
         + downtime

@@ -2,7 +2,7 @@ import Basics
 import ClusterSession
 import Localization
 import Operations
-import Scheduling
+
 import SwarmModel
 import SwarmStore
 
@@ -16,52 +16,96 @@ extension SwarmCheck {
             "a local volume stays on its node, so a task that an update, a restart or a drain "
             + "moves to another node starts with an empty volume"
     ) { context in
-        let store = context.store
-        return context.services.compactMap { service in
-            guard service.spec.mode.replicas != nil, !service.spec.task.container.mounts.isEmpty
+        context.services.compactMap { service in
+            guard service.missingPin(in: context.store, now: context.now) != nil else { return nil }
+            let location = DataLocation(of: service, in: context.store, now: context.now)
+            // These services have their own findings, with other nodes.
+            guard location.left == nil, location.separatedCompanions.isEmpty else { return nil }
+            return context.pinning(location)
+        }
+    }
+
+    static let pinNotInFile = SwarmCheck(
+        "pin-not-in-file",
+        .service,
+        .note,
+        "Services whose stack file does not keep them with their data",
+        cause:
+            "docker stack deploy removes skep's pin, and with new registry credentials it can restart the service on any node"
+    ) { context in
+        context.services.compactMap { service in
+            guard let pin = service.spec.pin, service.stack != nil, service.spec.marker == nil,
+                context.nodes.count(where: service.userSpec.allows)
+                    > pin.nodes(in: context.store).count
             else { return nil }
-            let location = DataLocation(of: service, in: store, now: context.now)
-            let used = Set(location.nodes ?? [])
-            let homes = context.nodes.filter { used.contains($0.id) }
-            let volumes = location.localData
-            guard !homes.isEmpty, !volumes.isEmpty else { return nil }
-            // The constraints that a drain or a maintenance run adds are temporary.
-            var own = service
-            own.spec = service.userSpec
-            let fit = TaskFit(own, in: store)
-            let canMove = context.nodes.contains {
-                !used.contains($0.id) && $0.status.state != .down && fit.mismatch(with: $0) == nil
-            }
-            // A service that has already left its data has its own finding, with another node.
-            guard canMove, location.left == nil
+            let fix = Fix(
+                "make the pin permanent",
+                .change(service, .addConstraint(pin.constraint))
+            )
+            return context.match(service, LocalizedText(named: pin.nodeNames), fix)
+        }
+    }
+
+    static let proxyVolume = SwarmCheck(
+        "proxy-volume",
+        .service,
+        .note,
+        "Proxies that leave their volumes behind",
+        cause:
+            "skep does not pin a proxy, so that it can fail over, and it then starts without its certificates"
+    ) { context in
+        context.services.compactMap { service in
+            guard service.spec.mode.replicas == 1, service.spec.hasVolumes,
+                service.spec.isReverseProxy,
+                context.nodes.count(where: service.spec.allows) > 1
             else { return nil }
+            let location = DataLocation(of: service, in: context.store, now: context.now)
+            return location.staysWithData || location.left != nil ? nil : context.pinning(location)
+        }
+    }
+
+    static let rejoinedHome = SwarmCheck(
+        "rejoined-home",
+        .service,
+        .warning,
+        "Services whose pinned node has joined again",
+        cause: "the node has another ID now, and a machine that was rebuilt no longer has the data"
+    ) { context in
+        context.services.compactMap { service in
+            guard let pin = service.spec.pin, case let nodes = pin.rejoinedNodes(in: context.store),
+                !nodes.allSatisfy(service.spec.declaresData)
+            else { return nil }
+            let keep = LeftData.keeping(
+                service,
+                on: pin.nodes(in: context.store),
+                in: context.store
+            )
+            let fix = Fix("if the node still has the data, declare that", keep).needingInput()
             return context.match(
                 service,
-                "\(Amount.list(volumes)) on \(Amount.list(homes.map(\.displayName)))",
-                Fix(
-                    "pin the service to the nodes that have its data",
-                    .pinning(service, to: homes, in: store)
-                )
+                LocalizedText(named: Amount.list(nodes.map(\.displayName))),
+                fix
             )
         }
     }
 
-    static let leftoverConstraint = SwarmCheck(
-        "leftover-constraint",
+    static let splitVolume = SwarmCheck(
+        "split-volume",
         .service,
         .warning,
-        "Services with data that the next registry credentials restart",
-        cause:
-            "a task keeps a constraint that its service has lost, so a deployment with new credentials restarts it on any node"
+        "Services that share a volume and run on different nodes",
+        cause: "each node has its own copy of a local volume, so these services see different files"
     ) { context in
-        context.services.filter { !$0.spec.task.container.mounts.isEmpty }.compactMap { service in
-            let tomorrow = WriteEffect(resending: service, in: context.store, now: context.now)
-            guard service.spec.marker == nil, tomorrow.leftoverWarning != nil else { return nil }
-            let fix =
-                tomorrow.loginMovesData
-                ? Fix("pin the service to the nodes that have its data", tomorrow.pinning)
-                : Fix("replace the tasks", .restart(service: service.name))
-            return context.match(service, "", fix)
+        context.services.filter(\.spec.hasVolumes).compactMap { service in
+            let location = DataLocation(of: service, in: context.store, now: context.now)
+            let others = location.separatedCompanions.map(\.service.name)
+            if others.isEmpty { return nil }
+            let detail: LocalizedText =
+                "\(Amount.list(location.volumes)) on \(context.store.names(of: location.usedNodes)), apart from \(Amount.list(others))"
+            let fix = Fix(
+                "merge the copies on one node and add a constraint for it to each service, or use shared storage"
+            )
+            return context.match(service, detail, fix)
         }
     }
 
@@ -104,5 +148,21 @@ extension SwarmCheck {
                 Fix("stop the old task first", .change(service, .updateOrder(.stopFirst)))
             )
         }
+    }
+}
+
+extension CheckContext {
+    fileprivate func pinning(_ location: DataLocation) -> SwarmCheck.Match? {
+        let used = Set(location.nodes ?? [])
+        let homes = nodes.filter { used.contains($0.id) }
+        if homes.isEmpty || location.localData.isEmpty { return nil }
+        return match(
+            location.service,
+            "\(Amount.list(location.localData)) on \(Amount.list(homes.map(\.displayName)))",
+            Fix(
+                "pin the service to the nodes that have its data",
+                .pinning(location.service, to: homes, in: store)
+            )
+        )
     }
 }

@@ -33,9 +33,8 @@ extension Finding {
         }
         // A move would change the address of a host port, or leave a volume behind.
         let hasHostPort = service.spec.endpoint?.ports.contains { $0.publishMode == .host } == true
-        let data = service.spec.dataMounts().protected
         let isTiedToNode =
-            hasHostPort || !(data.lastingLocalNames + data.names(of: .perTask)).isEmpty
+            hasHostPort || !DataLocation(of: service, in: store, now: store.now).dataOnNode.isEmpty
         if fits, service.isGlobal || !isTiedToNode {
             return .change(service, .toManager)
         }

@@ -139,7 +139,7 @@ package struct NodeLoss: Hashable, Sendable {
     /// Names the bind mounts that may or may not be on shared storage, or returns `nil` if there are none.
     package static func unjudgedMounts(in store: Store) -> LocalizedText? {
         let found = store.services.filter(\.isReplicated).compactMap { service -> String? in
-            let paths = service.spec.dataMounts().protected.filter { !$0.isDatabaseOnHost }
+            let paths = service.spec.dataMounts().protected.filter { $0.storage == .unknown }
                 .names(of: .bind)
             let canMove =
                 !paths.isEmpty && store.nodes.count(where: service.parsedConstraints.allMatch) > 1
@@ -178,9 +178,7 @@ private struct ServiceLoss {
         Risk(cause, text, service: name, fixes: fixes.withRisks(for: service, in: store))
     }
 
-    private func localVolumes(on node: NodeID) -> [String] {
-        DataUse(of: service, on: node, in: store).localVolumes
-    }
+    private var location: DataLocation { DataLocation(of: service, in: store, now: store.now) }
 
     private var missingReplicas: Risk? {
         // A global service is meant to have one task fewer.
@@ -210,7 +208,7 @@ private struct ServiceLoss {
         let others = store.nodes.filter { !lost.contains($0.id) }
         let matching = others.filter { fit.mismatch(with: $0) == nil }
         if !others.contains(where: service.parsedConstraints.allMatch) {
-            let hasData = lost.contains { !localVolumes(on: $0).isEmpty }
+            let hasData = !location.dataOnNode.isEmpty
             let title: LocalizedText =
                 hasData
                 ? "keep the constraint, which protects its data; to survive this loss, replicate the data or use shared storage"
@@ -244,17 +242,19 @@ private struct ServiceLoss {
     private var emptyVolume: Risk? {
         let left = replicas.filter { $0.outcome == .running && $0.to != $0.from }.compactMap(\.from)
             .filter(lost.contains)
-        guard left.contains(where: { !localVolumes(on: $0).isEmpty }) else { return nil }
+        guard !left.isEmpty, !location.dataOnNode.isEmpty else { return nil }
         let homes = store.tasks(of: service.id).filter(\.isServing).compactMap(\.nodeID).uniqued()
             .compactMap { store.node($0) }
         let pin = Fix("make it wait for its node", .pinning(service, to: homes, in: store))
-        let canWait = homes.count == 1 && !service.spec.dataMounts().lastingLocalNames.isEmpty
+        let canWait = homes.count == 1 && !location.localData.isEmpty
         var fixes = [Fix("use shared storage for its volumes")] + (canWait ? [pin] : [])
         var text: LocalizedText =
             homes.count == 1
             ? "\(name) restarts with an empty volume"
             : "\(name) restarts a replica without its data"
-        if let path = service.spec.dataMounts().first(where: \.isDatabaseOnHost)?.name {
+        if let path = location.mounts.first(where: { $0.kind == .bind && $0.storage == .local })?
+            .name
+        {
             text = "\(name) restarts without its files in \(path), or not at all"
             let shared = ServiceEdit.label(KeyEdit(name: DataMount.label, value: "any"))
             fixes.append(

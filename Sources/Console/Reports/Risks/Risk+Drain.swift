@@ -2,7 +2,7 @@ package import Basics
 package import ClusterSession
 import Localization
 package import Operations
-import Scheduling
+
 package import SwarmModel
 package import SwarmStore
 
@@ -16,8 +16,17 @@ extension Risk {
 
     /// Returns the dry run of a safe drain that continues past its obstacles, as it does once the
     /// user has accepted them.
-    package static func dryRun(draining node: Node, parallelism: UInt64) -> any ForecastScript {
-        SafeDrain.dryRun(of: node.id, parallelism: parallelism, accepting: RiskKind.allCases)
+    package static func dryRun(
+        draining node: Node,
+        parallelism: UInt64,
+        besides accepted: [RiskAcceptance] = []
+    ) -> any ForecastScript {
+        SafeDrain.dryRun(
+            of: node.id,
+            parallelism: parallelism,
+            accepting: RiskKind.allCases,
+            besides: accepted
+        )
     }
 
     /// Returns the risks of a safe drain, for its dialog and its subcommand.
@@ -75,14 +84,13 @@ extension Risk {
         )
     }
 
-    /// Returns the risks of the services that can start on another node without their volumes.
+    /// Returns the risks of the services that a drain takes off their data.
     ///
     /// These come from the cluster's state, so that an incomplete forecast cannot hide them.
     package static func abandonedData(on node: Node, in store: Store) -> [Risk] {
-        replicatedServices(on: node, in: store).filter { service in
-            let fit = TaskFit(service, in: store)
-            return store.nodes.contains { $0.id != node.id && fit.mismatch(with: $0) == nil }
-        }.compactMap { data(of: $0, on: node, [:], in: store) }
+        replicatedServices(on: node, in: store).compactMap {
+            data(of: $0, on: node, [:], in: store)
+        }
     }
 
     package static func replicatedServices(on node: Node, in store: Store) -> [Service] {
@@ -97,9 +105,13 @@ extension Risk {
         _ inventories: NodeInventories,
         in store: Store
     ) -> Risk? {
-        let anonymous = inventories[node.id]?.anonymousMounts[service.id] ?? []
-        let volumes = DataUse(of: service, on: node.id, in: store, anonymous: anonymous)
-            .localVolumes
+        let location = DataLocation(
+            of: service,
+            inventories: inventories,
+            in: store,
+            now: store.now
+        )
+        let volumes = location.endangeredData(on: node.id)
         guard !volumes.isEmpty else { return nil }
         let names = Amount.list(volumes)
         let text: LocalizedText =
@@ -110,31 +122,10 @@ extension Risk {
             .data,
             text,
             service: service.name,
-            fixes: [volumeMove(of: service, on: node.id, in: store)].compactMap(\.self)
+            fixes: location.volumeMove(from: node.id).map {
+                [Fix("To keep the data, first run", .run($0))]
+            } ?? []
         )
-    }
-
-    /// Suggests the command that moves a service together with its volumes, if it can.
-    private static func volumeMove(of service: Service, on node: NodeID, in store: Store)
-        -> Fix?
-    {
-        guard let volume = DataUse(of: service, on: node, in: store).localVolumes.first,
-            VolumeMovePlan.isPossible(for: volume, of: service, on: node, in: store)
-        else { return nil }
-        let fit = TaskFit(service, in: store)
-        let targets = store.nodes { $0.id != node && $0.acceptsNewTasks }
-        let matching = targets.filter { fit.mismatch(with: $0) == nil }
-        let emptiest = (matching.isEmpty ? targets : matching).min {
-            (store.tally(on: $0.id).live, $0.displayName) < (
-                store.tally(on: $1.id).live, $1.displayName
-            )
-        }
-        return emptiest.map {
-            Fix(
-                "To keep the data, first run",
-                .run("skep volume move \(volume) --to \(store.argument(for: $0.id))")
-            )
-        }
     }
 
     /// Returns the risk to the quorum if the node is shut down after its drain.

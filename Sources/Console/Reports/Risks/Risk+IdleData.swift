@@ -15,13 +15,13 @@ extension Risk {
         else { return nil }
         let tasks = store.tasks(of: service.id)
         if !tasks.isEmpty, tasks.allSatisfy(\.isServing) { return nil }
-        let known = DataLocation(of: service, in: store, now: store.now).nodes ?? []
+        let location = DataLocation(of: service, in: store, now: store.now)
+        let known = location.nodes ?? []
         // After a long crash loop, Swarm lists only the nodes of the failed tasks.
         let homes = known.isEmpty ? tasks.filter(\.wasStarted).compactMap(\.nodeID) : known
-        let isLost = homes.contains { node in
-            nodes.contains(node) && !DataUse(of: service, on: node, in: store).localVolumes.isEmpty
+        guard homes.contains(where: nodes.contains), !location.dataOnNode.isEmpty else {
+            return nil
         }
-        guard isLost else { return nil }
         // The same weakness as while it runs, so that an accepted one stays accepted.
         let others = store.nodes.filter { !nodes.contains($0.id) }
         guard others.contains(where: service.parsedConstraints.allMatch) else {

@@ -67,24 +67,28 @@ struct ServiceWarnings {
         guard let service = store.service(outlook.service), let spec = outlook.spec,
             case .replicated = spec.mode
         else { return [] }
-        let kept = spec.dataMounts().protected.filter { !$0.isAnonymousDatabase }.map(\.name)
+        let kept = spec.dataMounts().protected.map(\.name)
+        let local = DataLocation(of: service, in: store, now: store.now).localData.filter(
+            kept.contains
+        )
+        if local.isEmpty { return [] }
         var moves = replicas.filter { $0.outcome != .stopped }.map { (from: $0.from, to: $0.to) }
         // An update that outlasts the forecast has yet to replace the other tasks.
         if forecast.isCut, outlook.update == .updating {
             moves += tasks.filter { $0.state == .running }.map { ($0.node, $0.node) }
         }
-        var (volumes, nodes, isCertain) = ([String](), [String](), false)
+        var nodes: [String] = []
+        var isCertain = false
         for case (let from?, let to) in moves {
             let isMoved = to != nil && to != from
             guard isMoved || outlook.candidates.contains(where: { $0 != from }) else { continue }
-            let local = DataUse(of: service, on: from, in: store).localVolumes.filter(kept.contains)
-            guard !local.isEmpty else { continue }
-            volumes += local
+
             nodes.append(store.node(from)?.displayName ?? from.description)
             isCertain = isCertain || isMoved && forecast.basis == .exact
         }
-        guard !volumes.isEmpty else { return [] }
-        let (names, nodeNames) = (Amount.list(volumes.uniqued()), Amount.list(nodes.uniqued()))
+        guard !nodes.isEmpty else { return [] }
+        let names = Amount.list(local)
+        let nodeNames = Amount.list(nodes.uniqued())
         let text: LocalizedText =
             isCertain
             ? "\(name): volume \(names) stays on \(nodeNames), and the task starts on another node with an empty volume"

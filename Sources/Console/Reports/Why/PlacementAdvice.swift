@@ -7,7 +7,7 @@ import SwarmStore
 
 /// Why no node is eligible for a service, and the change that makes one eligible.
 struct PlacementAdvice {
-    let reason: LocalizedText
+    private(set) var reason: LocalizedText
     private(set) var fixes: [Fix]
     private var unavailableNode: Node?
 
@@ -34,6 +34,20 @@ struct PlacementAdvice {
         if let node = Self.awaited(among: matching, in: store) {
             (reason, fixes) = Self.unavailable(node, in: store)
             unavailableNode = node
+            if service.spec.pin != nil {
+                reason = "it is pinned to its data, and \(Self.brief(unavailable: node))"
+                fixes = [fixes[0], .leavingData(service)]
+            }
+        } else if let pin = service.spec.pin, service.spec.marker == nil,
+            !pin.removedNodes(in: store).isEmpty
+        {
+            let names = Amount.list(pin.removedNodes(in: store))
+            reason = "it is pinned to its data on \(names), which is no longer in the swarm"
+            fixes = [Fix("join \(names) to the swarm again"), .leavingData(service)]
+        } else if let rejoined = service.spec.pin?.rejoinedNodes(in: store).first {
+            reason =
+                "it is pinned to its data on \(rejoined.displayName), which has joined again with another ID"
+            fixes = [Fix("replace the tasks", .restart(service: service.name))]
         } else if service.spec.marker?.kind.isPin == true,
             let claim = Claim(of: service, in: store, now: store.now)
         {
@@ -98,4 +112,11 @@ struct PlacementAdvice {
 
 extension Fix {
     static let addingNode = Fix("add a matching node", .addNode)
+
+    fileprivate static func leavingData(_ service: Service) -> Fix {
+        Fix(
+            "start it on another node without its data",
+            .run("skep restart \(service.name) --accept data")
+        ).needingInput()
+    }
 }

@@ -5,7 +5,7 @@ package import SwarmStore
 extension [Fix.Step] {
     /// Restricts a service to some nodes, without the constraints that exclude them.
     package static func pinning(_ service: Service, to nodes: [Node], in store: Store) -> Self {
-        let excluding = service.userSpec.task.placement.constraints.filter { text in
+        let excluding = service.spec.lasting.task.placement.constraints.filter { text in
             guard let constraint = try? Constraint(parsing: text) else { return false }
             return !nodes.allSatisfy([constraint].allMatch)
         }

@@ -90,14 +90,14 @@ package struct Risk: Hashable, Sendable {
         switch cause {
         case .blocked(let kind): kind
         case .quorum: .quorum
-        case .data: .data
+        case .data, .secondWriter: .data
         case .downtime, .outage, .scaledToZero, .removed: .downtime
         case .pending: RiskKind(error.flatMap { FilterRejection(schedulerMessage: $0) })
         case .rerun: .job
         case .image: .image
         case .operation: .operation
         case .release: .release
-        case .rejected, .unknown, .leader, .nodeDown, .secondWriter, .failing, .unreplaced,
+        case .rejected, .unknown, .leader, .nodeDown, .failing, .unreplaced,
             .ineligible, .update, .job, .socket, .port, .unreachable:
             .service
         }

@@ -13,6 +13,7 @@ package struct RestorePlan: Sendable {
         /// The IDs of networks that snapshots do not list, such as `host`.
         package var networks: [String: NetworkID] = [:]
         package var accepted: [RiskAcceptance] = []
+        package var inventories = NodeInventories()
         /// Whether to drop the requirements for platforms and generic resources.
         ///
         /// A rehearsal does that if the backup does not describe its nodes' hardware.
@@ -42,6 +43,8 @@ package struct RestorePlan: Sendable {
     package private(set) var missing: [String] = []
     /// One entry for each service that would start without its data.
     package private(set) var refusals: [Refusal] = []
+    /// One line for each service that is created stopped, with the steps that start it.
+    package private(set) var stopped: [String] = []
     /// The volumes of the services to create, unless an existing service uses them.
     package private(set) var neededVolumes: [String] = []
 
@@ -287,11 +290,33 @@ package struct RestorePlan: Sendable {
             }
         }.map { "\($0.kind) \($0.name)" }
         neededVolumes += spec.namedVolumes
-        if let volume = partialVolume(of: spec) {
-            return addStopped(spec, because: volume, isResolved: unresolved.isEmpty)
-        }
         let placement = RestoredPlacement(of: spec, self)
-        refusals += [placement.refusal].compactMap(\.self)
+        if let record = placement.slotRecord {
+            add("record", spec.name, .create, record, note: "the node of each slot")
+        }
+        let unfinished = partialVolume(of: spec).map { volume in
+            (
+                reason: "the restore of volume \(volume) has not finished",
+                remedy: "run skep volume restore \(volume) FILE"
+            )
+        }
+        if let obstacle = unfinished ?? placement.obstacle {
+            return addStopped(
+                placement.spec,
+                because: obstacle.reason,
+                obstacle.remedy,
+                isResolved: unresolved.isEmpty
+            )
+        }
+        var requester = Requester(.pin, accepting: options.accepted)
+        requester.isPlanned = true
+        let admission = ChangePlan(
+            [.createService(placement.spec)],
+            by: requester,
+            in: store,
+            now: now
+        )
+        refusals += [placement.refusal ?? admission.refusals.first].compactMap(\.self)
         var notes = [placement.note].compactMap(\.self)
         let lost = json.paths(missingIn: try? JSONValue(encoding: spec))
         if !lost.isEmpty {
@@ -320,10 +345,12 @@ package struct RestorePlan: Sendable {
         return volumes.first { !spec.mounts(ofVolume: $0).isEmpty }
     }
 
-    private mutating func addStopped(_ saved: ServiceSpec, because volume: String, isResolved: Bool)
-    {
-        let reason = "the restore of volume \(volume) has not finished"
-        let restore = "run skep volume restore \(volume) FILE"
+    private mutating func addStopped(
+        _ saved: ServiceSpec,
+        because reason: String,
+        _ restore: String,
+        isResolved: Bool
+    ) {
         guard case .replicated(let count) = saved.mode else {
             return add(
                 "service",
@@ -335,14 +362,10 @@ package struct RestorePlan: Sendable {
         var spec = saved
         spec.mode = .replicated(replicas: 0)
         spec.labels[Service.stoppedLabel] = "\(count)@0"
-        add(
-            "service",
-            spec.name,
-            .create,
-            isResolved ? .createService(spec) : nil,
-            note:
-                "stays stopped, because \(reason); \(restore), and then skep scale \(spec.name)=\(count)"
-        )
+        let note =
+            "stays stopped, because \(reason); \(restore), and then skep scale \(spec.name)=\(count)"
+        stopped.append("\(spec.name) \(note)")
+        add("service", spec.name, .create, isResolved ? .createService(spec) : nil, note: note)
     }
 
     /// Returns the spec in a form that starts no run, such as a cron job at 0 replicas.

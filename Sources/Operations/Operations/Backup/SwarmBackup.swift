@@ -85,6 +85,8 @@ package struct SwarmBackup: Codable, Sendable {
     package let volumes: [String]
     /// For each service with local volumes, the ID of the node of each replica.
     let volumeNodes: [String: [String]]?
+    /// For each service with a volume per slot, the same IDs in the order of the slots.
+    let slotNodes: [String: [String]]?
     /// The kind of each service whose spec does not show it, because a restore has no task history.
     let workloads: [String: String]?
     /// The services that had no spec in the file.
@@ -92,7 +94,7 @@ package struct SwarmBackup: Codable, Sendable {
 
     private enum CodingKeys: CodingKey {
         case version, createdAt, settings, hadAutolock, nodes, networks, configs, services
-        case secrets, volumes, volumeNodes, workloads
+        case secrets, volumes, volumeNodes, slotNodes, workloads
     }
 
     /// - Parameters:
@@ -132,8 +134,21 @@ package struct SwarmBackup: Codable, Sendable {
         services = try store.services.map {
             try SavedService($0, specs[$0.id], in: store, now: now)
         }
-        let homes = store.services.map { ($0.name, Self.volumeNodes(of: $0, in: store, now: now)) }
-        volumeNodes = Dictionary(homes.filter { !$0.1.isEmpty }) { first, _ in first }
+        var volumeNodes: [String: [String]] = [:]
+        var slotNodes: [String: [String]] = [:]
+        for service in store.services where service.isReplicated {
+            let location = DataLocation(of: service, in: store, now: now)
+            guard !location.localData.isEmpty || service.spec.pin != nil,
+                let homes = location.search().homes, !homes.isEmpty
+            else { continue }
+            let ids = homes.sorted { $0.slot ?? 0 < $1.slot ?? 0 }.map(\.node.description)
+            volumeNodes[service.name] = ids.sorted()
+            if service.spec.hasVolumePerSlot, homes.allSatisfy({ $0.slot != nil }) {
+                slotNodes[service.name] = ids
+            }
+        }
+        self.volumeNodes = volumeNodes
+        self.slotNodes = slotNodes.isEmpty ? nil : slotNodes
         workloads = store.services.reduce(into: [:]) { kinds, service in
             let workload = Workload(of: service, in: store, now: now)
             if workload.isGuess { kinds?[service.name] = workload.kind.rawValue }
@@ -141,13 +156,6 @@ package struct SwarmBackup: Codable, Sendable {
         secrets = store.secrets.map(\.name).sorted()
         let mounts = store.services.flatMap(\.spec.task.container.mounts)
         volumes = Set(mounts.filter { $0.isNamedVolume || $0.kind == .cluster }.map(\.source))
-            .sorted()
-    }
-
-    private static func volumeNodes(of service: Service, in store: Store, now: Moment) -> [String] {
-        let location = DataLocation(of: service, in: store, now: now)
-        guard service.isReplicated, !location.volumes.isEmpty else { return [] }
-        return (location.nodes ?? []).map(\.description)
             .sorted()
     }
 
@@ -181,6 +189,11 @@ package struct SwarmBackup: Codable, Sendable {
 
     /// The volumes that were incomplete at the time of the backup.
     package var partialVolumes: [String] { configs.compactMap(VolumeRecord.restoringVolume) }
+
+    /// Whether a restore would create a service that had local data.
+    package func hasLocalData(missingFrom store: Store) -> Bool {
+        (volumeNodes ?? [:]).keys.contains { store.service(named: $0) == nil }
+    }
 
     package var hasLostServices: Bool { damage.contains(where: \.isLoss) }
 

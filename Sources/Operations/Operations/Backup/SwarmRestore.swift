@@ -13,18 +13,13 @@ package struct SwarmRestore: ClusterOperation {
     /// The number of objects that are still to be restored.
     package private(set) var remaining = 0
 
-    /// The services that are still pinned to their volumes, because they are not running yet.
-    package private(set) var pinned: [String] = []
-
     private let backup: SwarmBackup
     private let options: RestorePlan.Options
     private var lastError: String?
-    private var waitingSince: Moment?
+
     /// The number of consecutive steps that have not reduced ``remaining``.
     private var stalls = 0
     private static let stallLimit = 10
-    /// How long the restore waits for pinned services to start.
-    private static let startTimeout = Duration.seconds(30)
 
     package init(_ backup: SwarmBackup, _ options: RestorePlan.Options) {
         self.backup = backup
@@ -34,17 +29,13 @@ package struct SwarmRestore: ClusterOperation {
     package var claim: Claim.Kind? { .pin }
     package var obstacles: [Obstacle] { failure.map { [Obstacle($0)] } ?? [] }
 
-    package var status: String {
-        remaining > 0 || pinned.isEmpty
-            ? "restore: objects left: \(remaining)"
-            : "restore: waiting for \(pinned.joined(separator: ", ")) to start"
-    }
+    package var status: String { "restore: objects left: \(remaining)" }
 
     package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {
         guard !isOver else { return [] }
         let store = snapshot.store
         let now = snapshot.now
-        if waitingSince != nil { return unpin(in: store, now: now) }
+
         let plan: RestorePlan
         do { plan = try RestorePlan(backup, options, in: store, now: now) } catch {
             return fail(error.description)
@@ -56,24 +47,14 @@ package struct SwarmRestore: ClusterOperation {
         let left = plan.items.filter { $0.action == .create || $0.action == .update }
         stalls = left.count == remaining ? stalls + 1 : 0
         remaining = left.count
-        guard let first = left.first else { return unpin(in: store, now: now) }
+        isOver = left.isEmpty
+        guard let first = left.first else { return [] }
         guard stalls < Self.stallLimit else {
             return fail(
                 "cannot restore \(first.kind) \(first.name): \(lastError ?? "the swarm does not show the change")"
             )
         }
         return plan.commands
-    }
-
-    /// Removing a constraint replaces no running task (UPD-2).
-    private mutating func unpin(in store: Store, now: Moment) -> [ClusterCommand] {
-        let since = waitingSince ?? now
-        waitingSince = since
-        let services = store.services.filter { $0.spec.marker?.kind == .restore }
-        pinned = services.map(\.name)
-        isOver = services.isEmpty || now - since >= Self.startTimeout
-        guard !isOver else { return [] }
-        return services.filter(store.hasLeftoverMarker).map { $0.updating(to: $0.userSpec) }
     }
 
     package mutating func receive(_ result: Result<CommandOutcome, EngineError>) {

@@ -5,129 +5,199 @@ import Scheduling
 import SwarmModel
 import SwarmStore
 
-// Completes a spec with the pin that keeps its new tasks with their data.
+// Completes a write with the pin and the preparations that keep a service with its data.
 extension Admission {
-    /// Pins a service whose new tasks could start away from their volumes.
-    func keepVolumes(of service: Service, _ spec: inout ServiceSpec, _ decision: inout Decision)
+    /// Swarm starts a replacement after this long, even if the old task still runs.
+    ///
+    /// - Source: swarmkit `manager/orchestrator/restart/restart.go`, `defaultOldTaskTimeout`.
+    static let oldTaskTimeout = Duration.seconds(60)
+
+    func location(of service: Service, mounting spec: ServiceSpec? = nil) -> DataLocation {
+        DataLocation(
+            of: service,
+            mounting: spec,
+            inventories: requester.inventories,
+            in: store,
+            now: now
+        )
+    }
+
+    /// Gives a spec its pin.
+    func keepData(of service: Service, _ spec: inout ServiceSpec, _ decision: inout Decision)
         throws(Refusal)
     {
-        guard !spec.task.container.mounts.isEmpty, spec.marker?.kind.isUpdate != false else {
-            return
+        let pin = try pin(for: &spec, of: service, &decision)
+        let current = service.spec.pin
+        if pin != spec.pin || spec.pin == nil { spec = spec.pinned(by: pin) }
+        guard let pin else { return }
+        decision.preparations += pin.labeling(in: store)
+        let effect = WriteEffect(of: service, sending: spec, in: store, now: now)
+        if pin.constraint != current?.constraint {
+            decision.pin = pin.note(for: service.name, isNew: true)
+        } else if effect.replacesTasks || effect.startsService {
+            decision.pin = pin.note(for: service.name, isNew: false)
         }
-        // Swarm's own rollback cannot add a constraint.
-        let sent = decision.command.spec == nil ? spec.withoutMarker.markedAsRollback : spec
-        let starts = service.userSpec.mode.replicas == 0
-        // The deployment's plan has chosen the nodes, and may have asked their engines.
-        if starts, requester.operation == .deployment, VolumePin.isPart(of: spec) { return }
-        if service.stoppedCount != nil, SlotStart(of: location(of: service))?.nextSpec == spec {
-            return
+    }
+
+    private func pin(for spec: inout ServiceSpec, of service: Service, _ decision: inout Decision)
+        throws(Refusal) -> DataPin?
+    {
+        let current = service.spec.pin
+        let isHeld = spec.marker?.kind.isPin == true
+        guard spec.mode.replicas != nil, isHeld || !spec.task.container.mounts.isEmpty else {
+            return nil
         }
-        do throws(Refusal) {
-            guard needsPin(spec, replacing: service, starts: starts),
-                let pin = try VolumePin(
-                    for: sent,
-                    replacing: service,
-                    inventories: requester.inventories,
-                    in: store,
-                    now: now
-                )
-            else { return spec = VolumePin.removed(from: spec) }
-            if starts, requester.followsDocker, requester.isVerbatim {
-                return decision.warn(.data, pin.warning, of: service)
+        let effect = WriteEffect(
+            of: service,
+            sending: spec.pinned(by: current),
+            in: store,
+            now: now
+        )
+        // The plan has chosen the nodes, and may have asked their engines.
+        let planned = requester.isPlanned ? spec.pin : nil
+        if effect.startsService, let planned { return planned }
+
+        let location = location(of: service, mounting: spec)
+        // The spec of an earlier release lacks a label that the user has added since.
+        let isDisposable = requester.rollsBack && service.spec.hasDisposableData
+        guard isHeld || location.staysWithData && !isDisposable else {
+            if current != nil, effect.addedSlots > 0, !location.localData.isEmpty {
+                let text: LocalizedText =
+                    "\(service.name) loses its pin, because it has several replicas. Each node has its own copy of \(Amount.list(location.localData))."
+                decision.warn(.data, text, of: service)
             }
+            return nil
+        }
+        guard isHeld || effect.affectsTasks || (current ?? spec.pin) != nil else { return nil }
 
-            let pinned = pin.applied(to: sent)
-            let isRelease = !spec.withoutMarker.isSameRelease(as: service.userSpec)
-            if pinned != spec || isRelease { decision.pin = pin.text }
-            if isRelease, !requester.rollsBack, sent.marker?.kind != .rollback {
-                decision.pin = "\(pin.text) \(pin.rollbackNote)"
+        let choice = PinChoice(for: effect, location, removed: requester.removed)
+        if choice.isFree, effect.startsService, requester.operation == nil, !requester.isVerbatim,
+            FirstPlacement.isPredictable(spec)
+        {
+            var placement = FirstPlacement(in: store)
+            return placement.pinning([spec.withoutMarker])[0].pin
+        }
+        if choice.isLocationUnknown, requester.isPlanned { return planned }
+        guard let hazard = choice.hazard else { return choice.pin }
+        // A rollback is urgent, and its release is known to start.
+        if choice.needsStopFirst, spec.marker?.kind == .rollback {
+            spec = ServiceMarker(.rollback).applied(to: spec.withoutMarker) { [spec] in
+                $0 = spec.update ?? .standard
+                $0.order = .stopFirst
             }
+            return choice.pin
+        }
+        // A supervisor only does what Swarm would have done, and a plan has judged a new service.
+        if requester.operation == .rollout { return choice.pin }
+        if requester.isPlanned, store.service(service.id) == nil { return planned }
+        try judge([hazard], of: service, &decision)
+        decision.leavesData = true
+        return choice.acceptedPin
+    }
 
-            spec = pinned
-        } catch {
-            // A supervisor only does what Swarm would have done.
-            if requester.operation == .rollout { return }
-            let addsReaders =
-                spec.onlyReadsVolumes
-                && (spec.mode.replicas ?? 0) > (service.userSpec.mode.replicas ?? 0)
-            let onlyWarns = starts && requester.followsDocker && !waitsForData(service, spec)
-            guard addsReaders || onlyWarns else { throw error }
-            decision.warn(.data, error.reason, of: service)
-            spec = VolumePin.removed(from: spec)
+    /// A volume move has the service on the node that its marker names.
+    func pin(duringMoveOf service: Service, to spec: ServiceSpec) -> DataPin? {
+        let location = location(of: service, mounting: spec)
+        guard service.isReplicated, spec.marker != nil || location.staysWithData,
+            let home = (spec.marker ?? service.spec.marker)?.node
+        else { return nil }
+        if let pin = service.spec.pin, pin.nodes(in: store).contains(where: { $0.id == home }) {
+            return pin
+        }
+        // A service that only reads the volume returns to all of its nodes.
+        let staysInPlace =
+            spec.marker?.transfer != nil && spec.marker?.source == nil && spec.onlyReadsVolumes
+        let homes = [home] + (staysInPlace ? location.usedNodes : [])
+        let canLeave = store.nodes.contains {
+            !homes.contains($0.id) && spec.withoutMarker.allows($0)
+        }
+        return canLeave ? DataPin(on: homes.compactMap { store.node($0) }, in: store) : nil
+    }
+
+    /// Adds the writes that must precede a spec, so that Swarm's updater and its rollback keep the data.
+    func prepare(_ service: Service, for spec: inout ServiceSpec, _ decision: inout Decision) {
+        let effect = WriteEffect(of: service, sending: spec, in: store, now: now)
+        let pinned = service.spec.pinned(by: spec.pin)
+        if decision.leavesData {
+            // A second write keeps `docker service rollback` from returning to the old node.
+            if service.spec.pin != nil, spec.withoutMarker.isSameRelease(as: service.userSpec) {
+                decision.preparations.append(service.updating(to: spec))
+            }
+        } else if service.spec.pin == nil, spec.pin != nil, spec != pinned, !requester.rollsBack,
+            effect.addedSlots >= 0 || effect.stopsService, service.canBePinnedAlone(in: store)
+        {
+            // A rollback by Swarm or docker restores the previous spec, which then has the pin too.
+            decision.preparations.append(service.updating(to: pinned))
+        }
+        if effect.outlastsSwarmsWait, service.spec.mode.replicas == 1, !decision.leavesData {
+            decision.preparations.append(service.updating(to: service.stopped(pinned)))
+            // Swarm's own rollback would restore the stopped service.
+            if spec.marker == nil, spec.update?.failureAction == .rollback {
+                spec = ServiceMarker(.supervise).applied(to: spec) { _ in }
+            }
+        }
+        // Swarm stops scheduling a pending task that an update does not replace (NSN-3).
+        let tasks = store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }
+        if spec.pin != nil, spec.task == service.spec.task, spec.mode.replicas != 0, !tasks.isEmpty,
+            tasks.allSatisfy({ $0.nodeID == nil })
+        {
+            spec.task.forceUpdate &+= 1
         }
     }
 
-    /// Whether a stopped service could start on its data if that node were available.
-    private func waitsForData(_ service: Service, _ spec: ServiceSpec) -> Bool {
-        let homes = location(of: service).nodes?.compactMap { store.node($0) } ?? []
-        return homes.contains { !$0.acceptsNewTasks && spec.allows($0) }
-    }
-
-    private func location(of service: Service) -> DataLocation {
-        DataLocation(of: service, inventories: requester.inventories, in: store, now: now)
-    }
-
-    func discardWarning(for service: Service) -> LocalizedText? {
-        location(of: service).discardWarning
-    }
-
-    /// Returns a service that is created again to the nodes on which it has left its data.
-    func decide(creating requested: ServiceSpec) -> Decision {
+    /// Returns a new service to the nodes on which it has left its data.
+    func decide(creating requested: ServiceSpec) throws(Refusal) -> Decision {
         var decision = Decision(command: .createService(requested))
-        if let overlap = DataUse.overlapWarning(for: requested) {
-            decision.warnings = [Risk(.secondWriter, overlap, service: requested.name)]
-        }
-        guard requested.mode.replicas != nil, DataRecord(of: requested.name, in: store) != nil
-        else { return decision }
-        var random = SeededGenerator(seed: 0)
-        var stopped = Service(id: ServiceID(using: &random), spec: requested)
-        stopped.spec.mode = .replicated(replicas: 0)
+        guard !requested.task.container.mounts.isEmpty else { return decision }
+        let service = Service(planned: requested)
+        decision.warn(.secondWriter, DataUse.overlapWarning(for: requested), of: service)
         var spec = requested
-        let start = WriteEffect(of: stopped, sending: spec, in: store, now: now)
-        for hazard in start.dataHazards(with: requester.inventories) {
-            decision.warn(.data, hazard.text, of: stopped)
+        if !requester.isPlanned {
+            let start = WriteEffect(of: service, sending: spec, in: store, now: now)
+            try judge(start.slotHazards(location(of: service)), of: service, &decision)
         }
-        do {
-            try keepVolumes(of: stopped, &spec, &decision)
-        } catch {
-            // The volumes may have been removed together with the service.
-            decision.warn(.data, error.reason, of: stopped)
+        if spec.mode.replicas == 0 {
+            decision.preparations = spec.pin?.labeling(in: store) ?? []
+        } else {
+            try keepData(of: service, &spec, &decision)
         }
+        if let refusal = dataRefusal(of: spec, replacing: nil) { throw refusal }
         decision.command = .createService(spec)
         return decision
     }
 
-    private func needsPin(_ spec: ServiceSpec, replacing service: Service, starts: Bool) -> Bool {
-        guard protectsData(of: service) else { return false }
-        return starts || keepsPin(of: service, in: spec) || canMove(service, with: spec)
+    /// Pins a service before one of its containers is killed, because Swarm can restart it on any node.
+    func decide(_ command: ClusterCommand, ending task: SwarmTask) throws(Refusal) -> Decision {
+        var decision = Decision(command: command)
+        guard task.isLive, task.isDesired, let service = store.service(task.serviceID) else {
+            return decision
+        }
+        try judge([location(of: service).discardHazard].compactMap(\.self), of: service, &decision)
+        guard let pin = service.missingPin(in: store, now: now) else { return decision }
+        if service.canBePinnedAlone(in: store) {
+            decision.add(pin, to: service, in: store)
+        } else {
+            try judge([service.unpinnableHazard], of: service, &decision)
+        }
+        return decision
     }
+}
 
-    private func protectsData(of service: Service) -> Bool {
-        // The other operations add their own pins.
-        let supervisesUpdate =
-            requester.operation == .rollout && service.spec.marker?.kind.isUpdate == true
-        let addsPins = [nil, .deployment].contains(requester.operation) || supervisesUpdate
-        let isAccepted = requester.accepted.accepts(
+extension Admission.Decision {
+    /// Pins a service before the command, which does not write its spec.
+    mutating func add(_ pin: DataPin, to service: Service, in store: Store) {
+        preparations +=
+            pin.labeling(in: store) + [service.updating(to: service.spec.pinned(by: pin))]
+        self.pin = pin.note(for: service.name, isNew: true)
+    }
+}
+
+extension Service {
+    var unpinnableHazard: Hazard {
+        Hazard(
             .data,
-            service: service.name,
-            node: service.stack ?? ""
+            "\(name) can start on another node without its data, and skep cannot pin it during an unfinished update.",
+            unless: "Finish the update or roll it back first."
         )
-        // An earlier release lacks a label that the user has added since.
-        return addsPins && !isAccepted && !service.spec.hasDisposableData
-    }
-
-    /// Whether the update that added a pin continues.
-    private func keepsPin(of service: Service, in spec: ServiceSpec) -> Bool {
-        guard VolumePin.isPart(of: service.spec) else { return false }
-        let hasEnded =
-            store.hasLeftoverMarker(service)
-            || RolloutSupervisor.isComplete(service, in: store, now: now)
-        return spec.marker != nil || !hasEnded
-    }
-
-    private func canMove(_ service: Service, with spec: ServiceSpec) -> Bool {
-        (spec.hasVolumes || spec.task.container.runsDatabase) && !requester.followsDocker
-            && WriteEffect(of: service, sending: spec.withoutMarker, in: store, now: now)
-                .replacesTasks
     }
 }

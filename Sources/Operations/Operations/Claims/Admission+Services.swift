@@ -8,25 +8,14 @@ extension Admission {
         throws(Refusal) -> Decision
     {
         var decision = Decision(command: command)
-        // A volume move changes the placement on purpose, and checks its own preconditions.
-        if requester.operation == .volumeMove { return decision }
         var spec = requested
-        if command.spec != nil, spec.marker == service.spec.marker, store.hasUnneededPin(service) {
-            spec = spec.withoutMarker
+        // A volume move changes the placement on purpose, and checks its own preconditions.
+        if requester.operation == .volumeMove {
+            spec = spec.pinned(by: pin(duringMoveOf: service, to: spec))
+            decision.preparations = spec.pin?.labeling(in: store) ?? []
+        } else {
+            try admit(&spec, to: service, isSwarmsRollback: command.spec == nil, &decision)
         }
-        if requester.operation != .rollout { try checkClaims(on: service, &spec, &decision) }
-        // The other operations have asked the user about their own risks.
-        if [nil, .deployment].contains(requester.operation) {
-            try judge(WriteEffect(of: service, sending: spec, in: store, now: now), &decision)
-        }
-        if requester.operation == nil, !requester.isVerbatim, command.spec != nil {
-            adjustToUnfinishedUpdate(of: service, &spec, &decision)
-        }
-        try keepVolumes(of: service, &spec, &decision)
-        let effect = WriteEffect(of: service, sending: spec, in: store, now: now)
-        decision.effect = effect
-        decision.keptLogin = effect.reasonToKeepLogin
-        decision.warn(.secondWriter, effect.writersWarning, of: service)
         switch command {
         case .updateService(let id, let version, _) where spec != requested,
             .rollbackService(let id, let version) where spec != requested:
@@ -36,23 +25,44 @@ extension Admission {
         return decision
     }
 
-    /// Warns of each hazard of a write or refuses it, depending on the requester.
+    private func admit(
+        _ spec: inout ServiceSpec,
+        to service: Service,
+        isSwarmsRollback: Bool,
+        _ decision: inout Decision
+    ) throws(Refusal) {
+        let requested = spec
+        if requester.operation != .rollout { try checkClaims(on: service, &spec) }
+        // The other operations have asked the user about their own risks.
+        if [nil, .deployment].contains(requester.operation) {
+            let sent = spec.pinned(by: service.spec.pin)
+            try judge(WriteEffect(of: service, sending: sent, in: store, now: now), &decision)
+        }
+        if requester.operation == nil, !requester.isVerbatim, !isSwarmsRollback {
+            adjustToUnfinishedUpdate(of: service, &spec, &decision)
+        }
+        let unprepared = decision
+        try keepData(of: service, &spec, &decision)
+        prepare(service, for: &spec, &decision)
+        // Swarm's own rollback can neither add a pin nor follow another write.
+        if isSwarmsRollback, spec != requested || !decision.preparations.isEmpty {
+            decision = unprepared
+            spec = requested.withoutMarker.asRollbackUpdate
+            try keepData(of: service, &spec, &decision)
+            prepare(service, for: &spec, &decision)
+        }
+        if requester.operation != .rollout, let refusal = dataRefusal(of: spec, replacing: service)
+        {
+            throw refusal
+        }
+        let effect = WriteEffect(of: service, sending: spec, in: store, now: now)
+        decision.effect = effect
+        decision.warn(.secondWriter, effect.writersWarning, of: service)
+    }
+
     private func judge(_ effect: WriteEffect, _ decision: inout Decision) throws(Refusal) {
         let service = effect.service
-        for hazard in effect.hazards(with: requester.inventories) {
-            switch hazard.response(to: requester) {
-            case .ignore: break
-            case .warn: decision.warn(hazard.cause, hazard.text, of: service)
-            case .refuse:
-                let refusal = Refusal(
-                    hazard.cause,
-                    hazard.text,
-                    service: service.name,
-                    remedy: hazard.remedy
-                )
-                if let refusal = unlessAccepted(refusal, for: service.name) { throw refusal }
-            }
-        }
+        try judge(effect.hazards(with: requester.inventories), of: service, &decision)
         // A request for one service has its own warning.
         if requester.operation == .deployment, service.spec.isPausedByOperator,
             effect.spec.isPausedByOperator, !effect.replaced.isEmpty,
@@ -86,11 +96,7 @@ extension Admission {
         spec = supervised
     }
 
-    private func checkClaims(
-        on service: Service,
-        _ spec: inout ServiceSpec,
-        _ decision: inout Decision
-    ) throws(Refusal) {
+    private func checkClaims(on service: Service, _ spec: inout ServiceSpec) throws(Refusal) {
         let desired = spec.withoutMarker
         let endsCanary = service.spec.canary != nil && spec.canary == nil
         let isRestart = desired.task.forceUpdate > service.spec.task.forceUpdate
@@ -99,7 +105,7 @@ extension Admission {
         {
             throw refusal
         }
-        if let refusal = dataRefusal(of: desired, replacing: service) { throw refusal }
+
         guard let marker = service.spec.marker, marker.kind.isPin,
             let claim = Claim(of: service, in: store, now: now), claim.kind != requester.operation
         else { return }
@@ -111,7 +117,6 @@ extension Admission {
         }
         guard spec.marker != marker else { return }
         spec = service.spec.keepingMarker(in: desired)
-        decision.pin = "\(service.name) stays pinned to its data because of \(claim.description)."
     }
 
     /// Returns why a change cannot be combined with the pin of a maintenance run or a restore.
@@ -182,15 +187,8 @@ extension Admission {
             ?? refusal(of: .node(plan.target.id))
     }
 
-    /// A restore's pin counts, because it keeps the service away from a partial copy.
-    func dataRefusal(ofCreating spec: ServiceSpec) -> Refusal? {
-        var pinned = spec.withoutMarker
-        if spec.marker?.kind == .restore { pinned.task.placement = spec.task.placement }
-        return dataRefusal(of: pinned, replacing: nil)
-    }
-
     func dataRefusal(of spec: ServiceSpec, replacing service: Service?) -> Refusal? {
-        guard let risk = MovedVolumeRisk(of: spec.withoutMarker, replacing: service, in: store)
+        guard let risk = MovedVolumeRisk(of: spec.lasting, replacing: service, in: store)
         else { return nil }
         let refusal = Refusal(.data, risk.reason, service: spec.name, remedy: risk.remedy)
         return unlessAccepted(refusal, for: spec.name)

@@ -24,13 +24,15 @@ package enum ClaimedResource: Sendable {
 /// the command carries.
 struct Admission: Sendable {
     struct Decision {
-        /// The command to send, which may have gained a marker.
+        /// The command to send, which may have gained a marker or a pin.
         var command: ClusterCommand
+        /// The writes that must precede the command.
+        var preparations: [ClusterCommand] = []
         var pin: LocalizedText?
         var warnings: [Risk] = []
         var effect: WriteEffect?
-        /// Why new registry credentials must not go with the command.
-        var keptLogin: LocalizedText?
+        /// Whether the user has accepted that the service leaves its data.
+        var leavesData = false
 
         mutating func warn(_ cause: Risk.Cause, _ text: LocalizedText?, of service: Service) {
             if let text { warnings.append(Risk(cause, text, service: service.name)) }
@@ -50,19 +52,60 @@ struct Admission: Sendable {
         if requester.operation != .rollout, let refusal = refusal(ofSending: command) {
             throw refusal
         }
-        if case .updateNode(let id, _, let spec) = command, let node = store.node(id),
-            node.spec.role == .manager, spec.role == .worker
-        {
-            let warnings = DockerSocketUse.warnings(forDemoting: node, in: store)
-            return Decision(command: command, warnings: warnings)
+        var decision = Decision(command: command)
+        switch command {
+        case .createService(let spec): return try decide(creating: spec)
+        case .removeService(let id):
+            // An operation has asked the user about the services that it removes.
+            guard let service = store.service(id), !requester.isPlanned else { break }
+            try judge(
+                [location(of: service).discardHazard].compactMap(\.self),
+                of: service,
+                &decision
+            )
+        case .updateNode(let id, _, let spec):
+            guard let node = store.node(id) else { break }
+            var changed = node
+            changed.spec = spec
+            changed.role = spec.role
+            return try decide(command, changing: node, to: changed)
+        case .removeNode(let id, _), .leaveSwarm(let id, _):
+            if let node = store.node(id) { return try decide(command, changing: node, to: nil) }
+        case .stopContainer(let id, _), .signalContainer(let id, _), .removeContainer(let id):
+            if let task = store.task(id) { return try decide(command, ending: task) }
+        default: break
         }
-        if case .removeService(let id) = command, let service = store.service(id) {
-            var decision = Decision(command: command)
-            decision.warn(.data, discardWarning(for: service), of: service)
-            return decision
+        return decision
+    }
+
+    /// Adds the notes among some hazards to a decision, and throws the first one that lacks consent.
+    func judge(
+        _ hazards: [Hazard],
+        of service: Service,
+        on node: String? = nil,
+        _ decision: inout Decision
+    )
+        throws(Refusal)
+    {
+        for hazard in hazards {
+            // The plan of a deployment lists each job that it runs.
+            if hazard.cause == .rerun, requester.operation == .deployment { continue }
+            guard let remedy = hazard.remedy else {
+                decision.warn(hazard.cause, hazard.text, of: service)
+                continue
+            }
+            let refusal = Refusal(hazard.cause, hazard.text, service: service.name, remedy: remedy)
+            let scope = node ?? service.stack ?? ""
+            guard
+                requester.accepted.accepts(
+                    refusal.override.kind,
+                    service: service.name,
+                    node: scope
+                )
+            else {
+                throw refusal
+            }
         }
-        if case .createService(let spec) = command { return decide(creating: spec) }
-        return Decision(command: command)
     }
 
     func refusal(of resource: ClaimedResource) -> Refusal? {
@@ -80,7 +123,6 @@ struct Admission: Sendable {
 
     private func refusal(ofSending command: ClusterCommand) -> Refusal? {
         switch command {
-        case .createService(let spec): return dataRefusal(ofCreating: spec)
         // Swarm rejects these if the service or its previous spec is missing.
         case .updateService, .rollbackService: return nil
         case .removeService(let id): return store.service(id).flatMap(refusal(ofRemoving:))
@@ -94,7 +136,8 @@ struct Admission: Sendable {
         // Recovery must work whatever was interrupted.
         case .forceNewCluster, .unlockSwarm: return nil
         // These affect no running task. Swarm itself protects the objects that are in use.
-        case .createNetwork, .removeNetwork, .attachNetwork, .detachNetwork, .createSecret,
+        case .createService, .createNetwork, .removeNetwork, .attachNetwork, .detachNetwork,
+            .createSecret,
             .updateSecret, .removeSecret, .createConfig, .updateConfig, .createVolume,
             .updateCluster, .rotateJoinToken, .rotateUnlockKey, .setRegistryAuth, .addNode,
             .joinSwarm:
@@ -121,7 +164,7 @@ extension Admission {
         let isDraining = MaintenanceRecord(in: store)?.plan.current?.step == .draining
         let leaving = isDraining ? store.tasks(on: node).filter(\.isLive).map(\.serviceID) : []
         let isAffected = store.services(of: .stack(stack)).contains {
-            leaving.contains($0.id) || PinnedService.isPinned($0, to: node)
+            leaving.contains($0.id) || StopInPlace.holds($0, on: node)
         }
         return isAffected ? unlessAccepted(Refusal(stack, heldBy: claim), for: stack) : nil
     }

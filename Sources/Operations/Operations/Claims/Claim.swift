@@ -201,8 +201,8 @@ extension Claim {
 
     /// The pin or the temporary update config of an update that has ended is only listed, and holds nothing.
     private init?(ofLeftoverOn service: Service, in store: Store, now: Moment) {
-        let isPin = service.spec.isPinnedForUpdate
-        guard isPin || service.spec.needsSupervision,
+        let isPin = service.spec.marker?.constraints.isEmpty == false
+        guard service.spec.needsSupervision,
             store.hasLeftoverMarker(service)
         else { return nil }
         // A skep that waits for the update removes the marker within one polling interval.

@@ -76,8 +76,12 @@ struct RecordLabels: Sendable {
 
     /// A config's name has at most 64 characters, so a long subject ends in a checksum.
     static func configName(_ prefix: String, _ subject: String) -> String {
-        let checksum = subject.utf8.reduce(UInt32(0)) { $0 &* 31 &+ UInt32($1) }
         let fits = subject.count < 49 && subject.last.map { $0.isLetter || $0.isNumber } == true
-        return "\(prefix).\(fits ? subject : "\(subject.prefix(38)).\(checksum)")"
+        return "\(prefix).\(fits ? subject : "\(subject.prefix(38)).\(subject.checksum)")"
     }
+}
+
+extension String {
+    /// A hash that is the same in every process.
+    var checksum: UInt32 { utf8.reduce(0) { $0 &* 31 &+ UInt32($1) } }
 }

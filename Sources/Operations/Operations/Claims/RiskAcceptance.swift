@@ -10,6 +10,9 @@ package struct RiskAcceptance: Hashable, Sendable, CustomStringConvertible {
         self.name = name
     }
 
+    /// Accepts that a service is down until its node returns, so that it stays with its data.
+    package init(stoppingInPlace service: String) { self.init(.downtime, name: service) }
+
     package init?(_ text: String) {
         let parts = text.split(separator: ":", maxSplits: 1, omittingEmptySubsequences: false)
         guard let kind = RiskKind(rawValue: String(parts[0])), parts.last != "" else { return nil }
@@ -20,6 +23,10 @@ package struct RiskAcceptance: Hashable, Sendable, CustomStringConvertible {
 }
 
 extension Sequence<RiskAcceptance> {
+    package func stopsInPlace(_ service: String) -> Bool {
+        contains(RiskAcceptance(stoppingInPlace: service))
+    }
+
     package func accepts(_ risk: Risk, on node: String) -> Bool {
         accepts(risk.kind, service: risk.service, node: node)
     }

@@ -7,52 +7,84 @@ import SwarmStore
 extension WriteEffect {
     func hazards(with inventories: NodeInventories) -> [Hazard] {
         let release = HeldRelease(self)?.hazards ?? []
-        let run = stoppedRunWarning.map { Hazard(.notable, .job, $0) } ?? rerun
-
+        let run = stoppedRunWarning.map { Hazard(.job, $0) } ?? rerun
         return dataHazards(with: inventories) + release + [run, labelRerun].compactMap(\.self)
     }
 
-    /// A user who stops a stack expects it to start again as it was, which a scale does not promise.
-    var stopLevel: Hazard.Level { stopsService && spec.stoppedCount != nil ? .harmful : .notable }
-
-    func dataHazards(with inventories: NodeInventories) -> [Hazard] {
-        guard !spec.task.container.mounts.isEmpty || addedSlots < 0 || replacesTasks else {
-            return []
-        }
+    private func dataHazards(with inventories: NodeInventories) -> [Hazard] {
+        // A pause only slows down what Swarm is doing.
+        guard spec.marker?.kind != .pause, addedSlots != 0 || replacesTasks else { return [] }
         let location = DataLocation(of: service, inventories: inventories, in: store, now: now)
-        var found: [Hazard] = []
-        if addedSlots < 0 || replacesTasks, let discard = location.discardWarning {
-            found.append(Hazard(stopLevel, .data, discard, remedy: "Nothing was stopped."))
+        let discard = addedSlots < 0 || replacesTasks ? location.discardHazard : nil
+        let isConsented = spec.hasDisposableData
+        return isConsented
+            ? []
+            : [discard, swappedStorage(location), slowStop].compactMap(\.self)
+                + slotHazards(location)
+    }
+
+    /// A renamed volume or an unset variable in a path gives a database an empty directory.
+    private func swappedStorage(_ location: DataLocation) -> Hazard? {
+        let sources = spec.task.container.mounts.map { $0.source.split(separator: "/") }
+        let lost = location.mounts.protected.filter { mount in
+            mount.isDatabase && mount.isWritable && mount.kind != .perTask
+                && !sources.contains(mount.name.split(separator: "/"))
         }
+        guard let mount = lost.first else { return nil }
+        let hasStarted = store.tasks(of: service.id).contains { task in
+            task.wasStarted && task.spec.value.container.mounts.contains { $0.source == mount.name }
+        }
+        guard hasStarted || location.nodes != [] else { return nil }
+        return Hazard(
+            .data,
+            "\(service.name) has its database in \(mount.name), which it would no longer mount.",
+            unless:
+                "Check the name of the volume and the variables in its path, or copy the data first."
+        )
+    }
+
+    /// skep stops a single replica first, which would take several replicas down together.
+    private var slowStop: Hazard? {
+        guard service.spec.mode.replicas != 1, outlastsSwarmsWait else { return nil }
+        return Hazard(
+            .secondWriter,
+            "\(service.name) can take over a minute to stop, and Swarm then starts a second task on the same data.",
+            unless: "Stop the service first, and start it after the change."
+        )
+    }
+
+    /// No constraint can bind a slot to the node with its own volume.
+    func slotHazards(_ location: DataLocation) -> [Hazard] {
         guard spec.hasVolumePerSlot, !location.volumes.isEmpty,
             location.nodes.map({ Set($0).count > 1 }) ?? (store.nodes.count > 1)
-        else { return found }
+        else { return [] }
         let start = SlotStart(of: location)
+        if start != nil, start?.nextSpec == spec.pinned(by: nil) { return [] }
         if stopsService, start != nil, spec.stoppedCount != nil {
             let text: LocalizedText =
-                "\(service.name): only skep stack start returns each slot to its own volume. Run it before the next deployment."
-            found.append(Hazard(.notable, .data, text))
-        } else if stopsService {
-            let text: LocalizedText =
-                "After a stop of \(service.name), Swarm can give a slot the node of another slot, where its volume is empty."
-            found.append(Hazard(stopLevel, .data, text, remedy: "Nothing was stopped."))
-        } else if startsService ? start?.nextSpec != spec : freesSeveralNodes {
-            var text: LocalizedText =
-                "\(service.name): Swarm can give a slot the node of another slot, where its volume is empty. Check skep status afterward."
-            if startsService, start != nil, let stack = service.stack {
-                text = "\(text) To prevent that, run skep stack start \(stack) first."
-            }
-            let level: Hazard.Level = service.stoppedCount == nil ? .notable : .harmful
-            found.append(
-                Hazard(
-                    level,
-                    .data,
-                    text,
-                    remedy: "If a node with its data is drained or down, make it available first."
-                )
-            )
+                "\(service.name): only skep returns each slot to its own volume. Start it with skep before the next deployment."
+            return [Hazard(.data, text)]
         }
-        return found
+        let remedy: LocalizedText
+        if stopsService {
+            remedy = "If a node with its data is drained or down, make it available first."
+        } else if startsService || service.isPartlyStarted || spec.mode.replicas == 0 {
+            if spec.mode.replicas == 0 { return [] }
+            let count = location.nodes?.count ?? 0
+            remedy =
+                start == nil
+                ? "Create it with 0 replicas if it is new, make the nodes with its data available, and run skep scale \(service.name)=\(count)."
+                : "Start it with skep scale \(service.name)=\(count) first."
+        } else if replacesTasks, spec.update?.parallelism ?? 1 != 1 {
+            remedy = "Set the parallelism of its update to 1."
+        } else if freesSeveralNodes {
+            remedy = "Stop the service first, and start it after the change."
+        } else {
+            return []
+        }
+        let text: LocalizedText =
+            "\(service.name): Swarm can give a slot the node of another slot, where its volume is empty."
+        return [Hazard(.data, text, unless: remedy)]
     }
 
     /// Whether slots are replaced while one of them does not hold its node, which another can then take.
@@ -67,13 +99,11 @@ extension WriteEffect {
     /// A one-shot service runs again if its task is replaced.
     private var rerun: Hazard? {
         // A restart asks for a run.
-        let isRestart = spec.task.forceUpdate > service.spec.task.forceUpdate
         guard !isRestart, spec.mode.replicas != 0,
             service.userSpec.effect(of: spec.withoutMarker) == .replaced,
             Workload(of: service, in: store, now: now).exits
         else { return nil }
         return Hazard(
-            .notable,
             .rerun,
             "\(service.name) is meant to exit, and this change runs it again."
         )
@@ -91,10 +121,9 @@ extension WriteEffect {
             spec.labels != service.spec.labels
         else { return nil }
         return Hazard(
-            .harmful,
             .rerun,
             "Any update reruns job \(service.name), even a label change.",
-            remedy: "Make the change together with the job's next run."
+            unless: "Make the change together with the job's next run."
         )
     }
 
@@ -103,11 +132,7 @@ extension WriteEffect {
         let volumes = DataUse.exclusiveVolumes(of: spec)
         if volumes.isEmpty { return nil }
         if replacesTasks, let overlap = DataUse.overlapWarning(for: spec) { return overlap }
-        if addedSlots > 0, store.endingTasks(of: service).contains(where: { $0.state == .running })
-        {
-            return
-                "\(service.name): a task is still stopping, and a new one can start on its volume \(Amount.list(volumes)) before it has exited"
-        }
+
         let replicas = spec.mode.replicas ?? 0
         guard addedSlots > 0, replicas > 1, spec.task.placement.maxReplicas != 1,
             replicas > possibleNodes.count, !spec.hasVolumePerSlot

@@ -53,8 +53,30 @@ package struct WriteEffect: Sendable {
     var replacesTasks: Bool {
         !replaced.isEmpty || service.userSpec.effect(of: spec.withoutMarker) == .replaced
     }
+    var isRestart: Bool { spec.task.forceUpdate > service.spec.task.forceUpdate }
+    var changesPlacement: Bool {
+        spec.withoutMarker.task.placement.constraints != service.userSpec.task.placement.constraints
+    }
+    /// Whether the write can start or stop a task, at least together with new registry credentials.
+    var affectsTasks: Bool {
+        replacesTasks || addedSlots != 0 || changesPlacement || !replacedByLogin.isEmpty
+    }
     var startsService: Bool { service.userSpec.mode.replicas == 0 && addedSlots > 0 }
     var stopsService: Bool { spec.mode.replicas == 0 && addedSlots < 0 }
+
+    /// Whether Swarm can start a new task on the same data before the old container has exited.
+    var outlastsSwarmsWait: Bool {
+        let isSlow = replaced.contains { task in
+            let grace = task.spec.value.container.stopGracePeriod ?? .zero
+            return task.isServing && grace > Admission.oldTaskTimeout
+        }
+        guard isSlow, !spec.allowsSecondWriter, !spec.isPausedByOperator,
+            spec.marker?.kind.isUpdate != false
+        else { return false }
+        let location = DataLocation(of: service, mounting: spec, in: store, now: now)
+        let writes = location.mounts.protected.contains { $0.isWritable && $0.storage != .portable }
+        return writes && (location.staysWithData || spec.mode.replicas == 1)
+    }
 
     /// The nodes on which a new task can start.
     package var possibleNodes: Set<NodeID> { spec.eligibleNodes(as: service, in: store) }
@@ -78,35 +100,5 @@ extension Store {
             task.isLive && task.isDesired && task.nodeID != nil
                 && dirtiness.isDirty(task, on: task.nodeID.flatMap { node($0) })
         }
-    }
-
-    /// The tasks that Swarm is stopping, and whose containers may still run.
-    package func endingTasks(of service: Service) -> [SwarmTask] {
-        tasks(of: service.id).filter { task in
-            task.isLive && !task.isDesired
-                && task.nodeID.flatMap { node($0) }?.status.state == .ready
-        }
-    }
-
-    /// Whether a container of a service without replicas may still be running.
-    ///
-    /// A second update deletes the tasks that are stopping, so that only the grace period is left
-    /// as evidence (swarmkit: manager/orchestrator/replicated/services.go, `reconcile`).
-    package func isStopping(_ service: Service, now: Moment) -> Bool {
-        guard service.spec.mode.replicas == 0 else { return false }
-        if !endingTasks(of: service).isEmpty { return true }
-        guard service.previousSpec?.mode.replicas == 0, service.spec.writesData else {
-            return false
-        }
-        let record = service.stoppedCount == nil ? nil : DataRecord(of: service.name, in: self)
-        let stop = record?.writtenAt ?? service.meta.updatedAt
-        return now - stop < (service.spec.task.container.stopGracePeriod ?? .seconds(10))
-    }
-}
-
-extension ServiceSpec {
-    /// Whether a task writes to something that the next task uses too.
-    package var writesData: Bool {
-        task.container.mounts.contains { !$0.readOnly && ($0.isNamedVolume || $0.kind == .bind) }
     }
 }

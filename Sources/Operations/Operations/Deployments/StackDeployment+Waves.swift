@@ -114,8 +114,7 @@ extension StackDeployment {
         case .retrying: return .later
         case .accepted:
             for warning in (try? result.get())?.warnings ?? [] { warn(warning) }
-            guard !isStaged, let spec = command.spec, spec.marker?.kind == .supervise,
-                !VolumePin.isPart(of: spec)
+            guard !isStaged, let spec = command.spec, spec.marker?.kind == .supervise
             else { break }
             warn(
                 "\(spec.name): its last update had not finished, so Swarm's automatic rollback is off for this one. "

@@ -138,11 +138,6 @@ package struct StackDeployment: RolloutFollowing {
         return stage == .waiting ? "\(phase): \(watch.status)" : phase
     }
 
-    /// Only a deployment that skep follows can remove a pin again.
-    package func followsDocker(_ command: ClusterCommand) -> Bool {
-        !isStaged && rollback == nil && command.spec?.canary == nil
-    }
-
     // MARK: - Steps
 
     package mutating func step(_ snapshot: ClusterSnapshot) -> [ClusterCommand] {

@@ -12,7 +12,7 @@ package struct Maintenance: ClusterOperation {
     package enum Failure: Hashable, Sendable {
         case quorum
         case risks
-        case cannotPin(service: String, PinnedService.Rejection)
+        case cannotPin(service: String, StopInPlace.Rejection)
         /// The drain was canceled because of these services, or by another client.
         case drainCanceled(blocked: [String: MoveObstacle])
         case displaced(LeftData)
@@ -295,9 +295,9 @@ package struct Maintenance: ClusterOperation {
     private mutating func pinServices(to node: Node, in store: Store) -> [ClusterCommand]? {
         var commands: [ClusterCommand] = []
         for service in plan.servicesToStop(on: node.id, in: store)
-        where !PinnedService.isPinned(service, to: node.id) {
-            do throws(PinnedService.Rejection) {
-                commands.append(try PinnedService.pin(service, to: node.id, in: store))
+        where !StopInPlace.holds(service, on: node.id) {
+            do throws(StopInPlace.Rejection) {
+                commands.append(try StopInPlace.mark(service, on: node.id, in: store))
             } catch {
                 stop(because: .cannotPin(service: service.name, error))
                 return nil
@@ -309,7 +309,7 @@ package struct Maintenance: ClusterOperation {
     private func unpinServices(from node: Node, in store: Store) -> [ClusterCommand] {
         store.services
             .filter {
-                PinnedService.isPinned($0, to: node.id) && Readiness(of: $0, in: store) > .unplaced
+                StopInPlace.holds($0, on: node.id) && Readiness(of: $0, in: store) > .unplaced
             }
             .map { $0.updating(to: $0.userSpec) }
     }
@@ -343,7 +343,7 @@ package struct Maintenance: ClusterOperation {
         let store = snapshot.store
         // A task that is pinned to this node can start only if the node is active, even if the user
         // had paused the node.
-        let hasPinned = store.services.contains { PinnedService.isPinned($0, to: node.id) }
+        let hasPinned = store.services.contains { StopInPlace.holds($0, on: node.id) }
         let target = hasPinned ? .active : availability
         // Do not change the node again once its availability is restored, or if another operation
         // has paused it.

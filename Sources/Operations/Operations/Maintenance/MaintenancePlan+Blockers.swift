@@ -8,7 +8,7 @@ extension MaintenancePlan {
     package func blocker(of node: Node, in snapshot: ClusterSnapshot) -> String? {
         let store = snapshot.store
         guard node.marker == nil, node.spec.availability != .drain,
-            !store.services.contains(where: { PinnedService.isPinned($0, to: node.id) })
+            !store.services.contains(where: { StopInPlace.holds($0, on: node.id) })
         else { return nil }
         let tasks = store.tasks(on: node.id).filter { $0.isLive && $0.isDesired }
         let present = tasks.map(\.serviceID).uniqued().compactMap { store.service($0) }

@@ -4,7 +4,7 @@ package import SwarmModel
 /// The labels in which skep stores its own state, which only a raw view shows.
 package enum InternalLabel {
     private static let markers = Set(
-        ServiceMarker.labels + [NodeMarker.runLabel, Service.stoppedLabel]
+        ServiceMarker.labels + [NodeMarker.runLabel, Service.stoppedLabel, DataPin.label]
     )
     /// The labels of the configs that are skep's records, and what each one keeps.
     private static let records: [(label: String, purpose: LocalizedText)] = [
@@ -17,7 +17,9 @@ package enum InternalLabel {
     ]
 
     package static func contains(_ key: some StringProtocol) -> Bool {
-        key.hasPrefix("skep.") && (markers.contains(String(key)) || purpose(ofRecord: key) != nil)
+        if key.hasPrefix(DataPin.nodeLabelPrefix) { return true }
+        return key.hasPrefix("skep.")
+            && (markers.contains(String(key)) || purpose(ofRecord: key) != nil)
     }
 
     fileprivate static func purpose(ofRecord key: some StringProtocol) -> LocalizedText? {

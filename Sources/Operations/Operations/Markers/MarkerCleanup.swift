@@ -124,7 +124,7 @@ extension Store {
             // An update that finds no task to replace never gets a status.
             return state == .completed || state == .rollbackCompleted
                 || (state == nil && RolloutSupervisor.isComplete(service, in: self, now: now))
-        case .volume, .restore: return PinnedService.isRunning(service, in: self)
+        case .volume, .restore: return StopInPlace.isRunning(service, in: self)
         // `docker service rollback` has brought back the marker of an operation that had ended.
         case .pause, .canary:
             return service.updateStatus?.state == .rollbackCompleted

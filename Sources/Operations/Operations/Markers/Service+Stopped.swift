@@ -19,6 +19,15 @@ extension Service {
         return wasScaledSince ? nil : count
     }
 
+    /// Returns a spec of this service without replicas, and with the count to start with.
+    func stopped(_ running: ServiceSpec) -> ServiceSpec {
+        var stopped = running
+        stopped.mode = .replicated(replicas: 0)
+        stopped.labels[Self.stoppedLabel] =
+            "\(stoppedCount ?? spec.mode.replicas ?? 0)@\(meta.version)"
+        return stopped
+    }
+
     /// Whether a start has yet to add some of the slots.
     package var isPartlyStarted: Bool { spec.mode.replicas != 0 && stoppedCount != nil }
 }
@@ -27,7 +36,8 @@ extension ServiceSpec {
     /// The replica count before the stop, if this is a spec that `skep stack stop` has written.
     package var stoppedCount: UInt64? {
         guard let replicas = mode.replicas, let text = labels[Service.stoppedLabel],
-            replicas == 0 || text.hasSuffix("+\(replicas)"),
+            replicas == 0 || text.hasSuffix("+\(replicas)")
+                || text.contains("+") && needsSupervision,
             let count = UInt64(text.prefix { $0 != "@" })
         else { return nil }
         return (1...ServiceMode.maximumReplicas).contains(count) ? count : nil

@@ -7,7 +7,7 @@ package import SwarmModel
 package struct ServiceMarker: Hashable, Codable, Sendable {
     package enum Kind: String, Hashable, Codable, Sendable {
         case drain, rebalance
-        /// The service is pinned to its nodes while one of them is under maintenance.
+        /// The service is stopped in place while one of its nodes is under maintenance.
         case maintenance
         case pause
         /// Swarm's automatic rollback is disabled, because it would restore a spec that is not
@@ -21,7 +21,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         case canary
         /// A ``VolumeMove`` keeps the service on the node that has the complete data.
         case volume
-        /// A restored service is pinned to the nodes that have its volumes until it runs there.
+        /// Releases up to 8988094b kept a restored service on its nodes with this marker.
         case restore
 
         /// Whether the marker keeps a service on the nodes that have its data.
@@ -29,7 +29,7 @@ package struct ServiceMarker: Hashable, Codable, Sendable {
         package var isMove: Bool { self == .drain || self == .rebalance }
         package var isRollout: Bool { self == .pause || self == .supervise || self == .rollback }
 
-        /// Whether the marker ends with an update, and can therefore carry a ``VolumePin``.
+        /// Whether the marker ends with an update.
         var isUpdate: Bool { isRollout || self == .canary }
 
         var label: String {
@@ -193,13 +193,17 @@ extension ServiceSpec {
         }
     }
 
-    package var withoutMarker: ServiceSpec { marker?.removed(from: self).withoutMarker ?? self }
+    /// The spec without skep's additions, which are its marker and its ``DataPin``.
+    package var withoutMarker: ServiceSpec {
+        let unpinned = pinned(by: nil)
+        return marker?.removed(from: unpinned).withoutMarker ?? unpinned
+    }
 
     /// The spec that is in effect, without its marker.
     package var withoutDeferredChanges: ServiceSpec {
-        guard var marker else { return self }
+        guard var marker else { return withoutMarker }
         marker.canary?.deferred = nil
-        return marker.removed(from: self).withoutMarker
+        return marker.removed(from: pinned(by: nil)).withoutMarker
     }
 
     /// Returns a spec that replaces this one, with this one's pin, pause or canary.
@@ -233,7 +237,7 @@ extension ServiceSpec {
 }
 
 extension Service {
-    /// The spec as the user wrote it, without any temporary change.
+    /// The spec as the user wrote it, without any temporary change and without its pin.
     package var userSpec: ServiceSpec {
         var spec = spec.withoutMarker
         guard spec.isPausedByOperator, let paused = spec.update else { return spec }

@@ -14,15 +14,11 @@ package struct DataUse: Hashable, Sendable {
     /// Whether a replacement may run while the old task is still running.
     package let allowsOverlap: Bool
 
-    /// The volumes and the host paths of databases, which a task loses if it moves to another node.
-    package var localVolumes: [String] {
-        mounts.protected.lastingLocalNames + mounts.protected.names(of: .perTask)
-    }
     package var writtenMounts: [String] { mounts.filter(\.isWritable).map(\.name) }
 
-    package init(of service: Service, on node: NodeID, in store: Store, anonymous: [String] = []) {
+    package init(of service: Service, on node: NodeID, in store: Store) {
         let spec = service.userSpec
-        mounts = spec.dataMounts(on: node, in: store, anonymous: anonymous)
+        mounts = spec.dataMounts(on: node, in: store)
         allowsOverlap =
             switch spec.labels[Self.overlapLabel] {
             case nil: !mounts.contains(where: \.isWritable) || spec.update?.order == .startFirst

@@ -105,7 +105,10 @@ package struct RebalancePlan: Hashable, Sendable {
         if let obstacle = MoveObstacle(pausing: service) { return obstacle }
         if service.spec.marker != nil { return .otherOperation }
         let uses = dataUses(of: service, in: store)
-        if let volume = uses.flatMap(\.localVolumes).first { return .localVolume(volume) }
+        let location = DataLocation(of: service, in: store, now: store.now)
+        if let volume = (location.dataOnNode + location.uncertainData).first {
+            return .localVolume(volume)
+        }
         if let port = service.spec.endpoint?.ports.first(where: { $0.publishMode == .host }) {
             return .hostPort(port.publishedPort == 0 ? port.targetPort : port.publishedPort)
         }

@@ -63,7 +63,7 @@ package struct SafeDrain: ClusterOperation {
     /// Services whose tasks stop without a replacement: global services and those pinned to the
     /// node.
     package private(set) var stopping: [String] = []
-    /// The services that are down until the node returns, with ``Options/stopsBoundServices``.
+    /// The services that are down until the node returns.
     package private(set) var bound: [String] = []
     /// The jobs with tasks on the node.
     ///
@@ -247,7 +247,7 @@ package struct SafeDrain: ClusterOperation {
             !options.accepted.accepts(.data, service: move.name, node: name),
             let service = store.service(move.service), service.spec.marker == nil
         else { return nil }
-        return DataUse(of: service, on: node, in: store).localVolumes.first
+        return DataLocation(of: service, in: store, now: store.now).endangeredData(on: node).first
     }
 
     /// Whether a service is sure to fit wherever the moves in progress put their tasks.
@@ -280,10 +280,13 @@ package struct SafeDrain: ClusterOperation {
             if service.spec.mode.isJob {
                 jobs.append(service.name)
             } else if (service.isGlobal && !Workload(of: service, in: store, now: now).exits)
-                || PinnedService.isPinned(service, to: node)
+                || StopInPlace.holds(service, on: node)
             {
                 stopping.append(service.name)
-            } else if options.stopsBoundServices, service.isBound(to: node, in: store) {
+            } else if options.accepted.stopsInPlace(service.name)
+                || options.stopsBoundServices && service.spec.pin == nil
+                    && service.isBound(to: node, in: store)
+            {
                 bound.append(service.name)
             } else {
                 moves.append(
@@ -306,10 +309,11 @@ extension SafeDrain {
         of node: NodeID,
         parallelism: UInt64,
         accepting risks: [RiskKind],
+        besides accepted: [RiskAcceptance] = [],
         stopsBoundServices: Bool = false
     ) -> OperationDryRun<SafeDrain> {
         var options = Options(parallelism: parallelism)
-        options.accepted = risks.map { RiskAcceptance($0) }
+        options.accepted = risks.map { RiskAcceptance($0) } + accepted
         options.asksUser = risks != RiskKind.allCases
         options.stopsBoundServices = stopsBoundServices
         return OperationDryRun(accepted: options.accepted) { [options] store in

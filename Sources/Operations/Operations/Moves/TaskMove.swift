@@ -100,7 +100,7 @@ package struct TaskMove: Sendable {
             return nil
         }
         updateProgress(store)
-        if store.hasUnneededPin(service) { return service.updating(to: service.userSpec) }
+
         if let marker = service.spec.marker, marker.kind == kind, marker.node == node {
             return follow(service, store, now: now)
         }
@@ -134,7 +134,9 @@ package struct TaskMove: Sendable {
         }
         guard state == .waiting, !waitsForUpdate, mayStart else { return nil }
         allowsOverlap = DataUse(of: service, on: node, in: store).allowsOverlap
-        let room = TaskFit(service, in: store).room(for: 1, excluding: [node])
+        var unpinned = service
+        unpinned.spec = service.userSpec
+        let room = TaskFit(unpinned, in: store).room(for: 1, excluding: [node])
         if !allowsOverlap, let limit = room.limit {
             state = .blocked(.noRoom(limit, port: room.port))
             return nil
@@ -219,7 +221,7 @@ package struct TaskMove: Sendable {
                 state = .restoring(.replacesAllTasks)
             // If another client has removed the move's constraint, restore the spec so that the
             // move starts again.
-            case .settled where !needsMove || service.spec.task == service.userSpec.task:
+            case .settled where !needsMove || service.spec.task == service.spec.lasting.task:
                 state = .restoring(nil)
             case .settled where kind == .rebalance && monitor.hasReplacedOtherTasks:
                 state = .restoring(.replacesAllTasks)

@@ -10,11 +10,22 @@ package struct AdmittedCommand: Hashable, Sendable {
     /// Whether a rollback in this command is skep's own response to a failure.
     package let isAutomatic: Bool
 
-    /// Why new registry credentials must not go with the command.
-    package let keptLogin: LocalizedText?
+    /// The writes that must precede the command, each with the version that its object has now.
+    package let preparations: [ClusterCommand]
 
-    fileprivate init(_ command: ClusterCommand, isAutomatic: Bool, keptLogin: LocalizedText?) {
-        self.keptLogin = keptLogin
+    /// The writes for a forecast, which can write each version of a service only once.
+    package var simulatedWrites: [ClusterCommand] {
+        preparations.uniqued().filter { $0.service == nil || $0.service != command.service } + [
+            command
+        ]
+    }
+
+    fileprivate init(
+        _ command: ClusterCommand,
+        after preparations: [ClusterCommand] = [],
+        isAutomatic: Bool
+    ) {
+        self.preparations = preparations
         self.command = command
         self.isAutomatic = isAutomatic
     }
@@ -25,8 +36,10 @@ package struct Requester: Sendable {
     /// The kind of operation that asks, or `nil` for a single change by the user.
     let operation: Claim.Kind?
     var accepted: [RiskAcceptance]
-    /// Whether a docker command makes the same change, so that skep only warns of Swarm's behavior.
-    let followsDocker: Bool
+    /// Whether the write is a step of an operation, whose plan has been admitted as a whole.
+    var isPlanned = false
+    /// The services that the same change removes first.
+    package var removed: [ServiceID] = []
     /// Whether the user has asked for an earlier release.
     var rollsBack = false
     private(set) var isVerbatim = false
@@ -34,17 +47,15 @@ package struct Requester: Sendable {
 
     package init(
         _ operation: Claim.Kind? = nil,
-        accepting accepted: [RiskAcceptance] = [],
-        followsDocker: Bool = false
+        accepting accepted: [RiskAcceptance] = []
     ) {
         self.operation = operation
         self.accepted = accepted
-        self.followsDocker = followsDocker
     }
 
     /// The requester of a command that is sent as the user wrote it.
-    package static func verbatim(followsDocker: Bool) -> Requester {
-        var requester = Requester(followsDocker: followsDocker)
+    package static var verbatim: Requester {
+        var requester = Requester()
         requester.isVerbatim = true
         return requester
     }
@@ -54,15 +65,17 @@ package struct Requester: Sendable {
 package struct ChangePlan: Sendable {
     package let draft: ChangeDraft
     /// The commands to send if the user accepts all ``refusals``.
-    package private(set) var commands: [ClusterCommand] = []
+    package var commands: [ClusterCommand] { steps.map(\.command) }
+    package var simulatedWrites: [ClusterCommand] { steps.flatMap(\.simulatedWrites) }
+    private var steps: [AdmittedCommand] = []
     package private(set) var refusals: [Refusal] = []
     package private(set) var warnings: [Risk]
     /// One sentence for each service that the commands keep with its data.
     package private(set) var pins: [LocalizedText] = []
     /// What the commands do to the tasks of each service that they update.
     package private(set) var effects: [WriteEffect] = []
-    /// Why a service keeps its registry credentials, even if the request has new ones.
-    package private(set) var keptLogins: [ServiceID: LocalizedText] = [:]
+    /// Whether the draft's own commands would be unsafe without skep's pins, preparations and waits.
+    package private(set) var needsPreparation = false
 
     package init(
         _ commands: [ClusterCommand] = [],
@@ -99,10 +112,21 @@ package struct ChangePlan: Sendable {
     private mutating func add(_ command: ClusterCommand, _ admission: Admission) {
         do {
             let decision = try admission.decide(command)
-            commands.append(decision.command)
-            if let effect = decision.effect {
-                effects.append(effect)
-                keptLogins[effect.service.id] = decision.keptLogin
+            steps.append(
+                AdmittedCommand(
+                    decision.command,
+                    after: decision.preparations,
+                    isAutomatic: draft.isAutomatic
+                )
+            )
+            if let effect = decision.effect { effects.append(effect) }
+            let gainsPin =
+                decision.command.spec?.pin != nil
+                && command.resultingSpec(in: admission.store)?.pin == nil
+            let startsTasks = decision.effect.map { $0.replacesTasks || $0.addedSlots > 0 } ?? true
+            let waits = admission.store.exitingWriter(before: command, now: admission.now) != nil
+            if waits || startsTasks && (gainsPin || !decision.preparations.isEmpty) {
+                needsPreparation = true
             }
             // A warning about the release says more than one about the update that it interrupts.
             if decision.warnings.contains(where: { $0.cause == .release }) {
@@ -114,7 +138,7 @@ package struct ChangePlan: Sendable {
             pins += [decision.pin].compactMap(\.self)
         } catch {
             guard !admission.requester.accepted.contains(error.override) else {
-                return commands.append(command)
+                return steps.append(AdmittedCommand(command, isAutomatic: draft.isAutomatic))
             }
             refusals.append(error)
             // A dialog shows all the risks at once.
@@ -131,13 +155,6 @@ package struct ChangePlan: Sendable {
 
     /// Returns the commands for a dialog in which the user has accepted the ``refusals``.
     package func acceptingRefusals() -> [AdmittedCommand] {
-        guard draft.rejection == nil else { return [] }
-        return commands.map { command in
-            AdmittedCommand(
-                command,
-                isAutomatic: draft.isAutomatic,
-                keptLogin: command.service.flatMap { keptLogins[$0] }
-            )
-        }
+        draft.rejection == nil ? steps : []
     }
 }

@@ -28,7 +28,7 @@ extension ChangeRequest {
         -> ChangePlan
     {
         let draft = draft(in: snapshot)
-        var requester = Requester(accepting: accepted, followsDocker: draft.followsDocker)
+        var requester = Requester(accepting: accepted)
         requester.inventories = inventories
         requester.rollsBack = !draft.rollbacks.isEmpty
         return ChangePlan(draft, by: requester, in: snapshot.store, now: snapshot.now)
@@ -47,7 +47,7 @@ package struct ChangeDraft: Sendable {
     package var subject = ""
     var commands: [ClusterCommand] = []
     var resources: [ClaimedResource] = []
-    var followsDocker = false
+
     var warnings: [Risk] = []
     /// Why the change is impossible, whatever the user accepts.
     package var rejection: LocalizedText?

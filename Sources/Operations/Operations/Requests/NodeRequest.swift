@@ -30,16 +30,9 @@ package struct NodeRequest: ChangeRequest {
         case .role(let role): spec.role = role
         case .labels(let edits): for edit in edits { spec.labels[edit.name] = edit.value }
         }
-        // The pin of an update that has ended would keep a drained task from starting elsewhere.
-        let store = snapshot.store
-        let isDrained = spec.availability == .drain && node.spec.availability != .drain
-        let pinned = store.services.filter {
-            isDrained && store.hasUnneededPin($0) && $0.spec.allows(node)
-        }
         return ChangeDraft(
             subject: node.displayName,
-            commands: spec == node.spec
-                ? [] : pinned.map { $0.updating(to: $0.userSpec) } + [node.updating { $0 = spec }]
+            commands: spec == node.spec ? [] : [node.updating { $0 = spec }]
         )
     }
 }

@@ -53,11 +53,15 @@ package struct ServiceRequest: ChangeRequest {
         var spec = service.spec
         switch kind {
         case .scale(let replicas):
-            let data =
-                service.stoppedCount == replicas
-                ? DataLocation(of: service, in: snapshot.store, now: snapshot.now) : nil
-            if data.flatMap(SlotStart.init) != nil {
-                draft.start(service, in: snapshot)
+            let slots =
+                service.spec.hasVolumePerSlot
+                ? SlotStart(of: DataLocation(of: service, in: snapshot.store, now: snapshot.now))
+                : nil
+            let isStopped = service.spec.mode.replicas == 0 || service.isPartlyStarted
+            if let slots, isStopped, slots.count == replicas {
+                draft.start(service, slots)
+            } else if slots != nil, replicas == 0 {
+                draft.stop(service)
             } else {
                 draft.scale(service, to: replicas)
             }
@@ -172,7 +176,6 @@ extension ChangeDraft {
             rejection = "a service can have at most \(ServiceMode.maximumReplicas) replicas"
             return
         }
-        followsDocker = true
         guard replicas != current || service.stoppedCount != nil else {
             // The count of a service that a volume move has stopped is temporary.
             resources = replicas == 0 ? [.service(service.id)] : []
@@ -195,27 +198,22 @@ extension ChangeDraft {
         resources = [.service(service.id)] + (service.stack.map { [.stack($0)] } ?? [])
         guard let replicas = service.spec.mode.replicas, replicas > 0 else { return }
         let count = service.stoppedCount ?? replicas
-        var spec = service.spec
-        spec.mode = .replicated(replicas: 0)
-        spec.labels[Service.stoppedLabel] = "\(count)@\(service.meta.version)"
-        update(service, to: spec)
+        update(service, to: service.stopped(service.spec))
         result = "\(service.name) scaled from \(count) to 0"
     }
 
     fileprivate mutating func start(_ service: Service, in snapshot: ClusterSnapshot) {
         guard let count = service.stoppedCount else { return }
-        if let slots = SlotStart(
-            of: DataLocation(of: service, in: snapshot.store, now: snapshot.now)
-        ) {
-            // The wait adds the other slots.
-            commands = slots.nextSpec.map { [service.updating(to: $0)] } ?? []
-            result =
-                "\(service.name) starts \(count) slots one at a time, each on the node with its volume"
-            return
-        }
-        scale(service, to: count)
-        // No docker command promises this, so an unknown location of the data is a refusal.
-        followsDocker = false
+        let location = DataLocation(of: service, in: snapshot.store, now: snapshot.now)
+        guard let slots = SlotStart(of: location) else { return scale(service, to: count) }
+        start(service, slots)
+    }
+
+    fileprivate mutating func start(_ service: Service, _ slots: SlotStart) {
+        // The wait adds the other slots.
+        commands = slots.nextSpec.map { [service.updating(to: $0)] } ?? []
+        result =
+            "\(service.name) starts \(slots.count) slots one at a time, each on the node with its volume"
     }
 
     fileprivate mutating func pause(_ service: Service, by owner: OperationOwner?, in store: Store)
@@ -223,8 +221,7 @@ extension ChangeDraft {
         commands = [UpdatePause.pause(service, by: owner, in: store)]
         rejection = ServiceRequest.rejection(ofPausing: service)
         result = "\(service.name) is paused"
-        // A pause only slows down what Swarm is doing.
-        followsDocker = true
+
         if service.isGlobal {
             warn(
                 "A pause does not hold a global service. Swarm updates its task whenever a node changes, even for another stack. To stop the release, roll it back."

@@ -76,14 +76,14 @@ package struct Rollback: Sendable {
             guard previous.asRollbackTarget(of: service.spec) == previous else {
                 throw .neverUpdated
             }
-            var unforced = previous
+            var unforced = previous.pinned(by: service.spec.pin)
             unforced.task.forceUpdate = service.spec.task.forceUpdate
             // A rollback can still stop a restart, and keep the remaining old tasks.
             if unforced == service.spec, !store.hasOutdatedTasks(service) {
-                throw previous == service.spec ? .neverUpdated : .onlyRestarted
+                throw previous.withoutMarker == service.userSpec ? .neverUpdated : .onlyRestarted
             }
             target = history.current
-            spec = previous
+            spec = previous.withoutMarker
             command = swarmRollback
             return
         }
@@ -139,7 +139,8 @@ package struct Rollback: Sendable {
     private static func undoesSettings(of service: Service, _ history: ReleaseHistory) -> Bool {
         history.releases.count == 1
             && [service.spec, service.previousSpec ?? service.spec].allSatisfy {
-                $0.marker == nil && !$0.isPausedByOperator && $0.isSameRelease(as: service.spec)
+                $0.marker == nil && !$0.isPausedByOperator
+                    && $0.withoutMarker.isSameRelease(as: service.userSpec)
             }
     }
 

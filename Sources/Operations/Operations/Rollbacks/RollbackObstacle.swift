@@ -103,7 +103,7 @@ extension Service {
     /// Whether Swarm's own rollback restores exactly this spec, with networks that are known to exist.
     private func hasPreviousSpec(_ earlier: ServiceSpec, in store: Store) -> Bool {
         let used = spec.task.networks.map(\.target)
-        return previousSpec == earlier
+        return previousSpec?.pinned(by: nil) == earlier && previousSpec?.pin == spec.pin
             && earlier.task.networks.allSatisfy {
                 used.contains($0.target) || store.network($0.target) != nil
             }

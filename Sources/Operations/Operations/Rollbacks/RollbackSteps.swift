@@ -170,7 +170,7 @@ package struct RollbackSteps: Sendable {
 
     private mutating func create(_ earlier: ServiceSpec) {
         let adapted = earlier.adapted(to: nil, networks: networks, in: store)
-            .pinnedToMovedVolumes(replacing: nil, in: store)
+
         guard let spec = adapted.withoutRerun(replacing: nil, in: store, now: now) else {
             kept[earlier.name] = .job
             return

@@ -40,7 +40,6 @@ struct HeldRelease {
             else { return [] }
             return [
                 Hazard(
-                    .notable,
                     .release,
                     "\(name): every task gets release \(history.current.number), whose update has not finished."
                 )
@@ -49,15 +48,10 @@ struct HeldRelease {
         if effect.stopsService {
             let text: LocalizedText =
                 "The update of \(name) is unfinished, so a start would give its release to every task."
-            return isHeld
-                ? [
-                    Hazard(
-                        effect.stopLevel,
-                        .release,
-                        text,
-                        remedy: "Finish the update or roll it back first."
-                    )
-                ] : []
+            // A user who stops a stack expects it to start again as it was, which a scale does not promise.
+            let remedy: LocalizedText? =
+                spec.stoppedCount == nil ? nil : "Finish the update or roll it back first."
+            return isHeld ? [Hazard(.release, text, unless: remedy)] : []
         }
         return [isSpread ? spread : carried].compactMap(\.self)
     }
@@ -88,17 +82,15 @@ struct HeldRelease {
         let (name, verdict) = (service.name, verdict)
         if verdict == .failing {
             return Hazard(
-                .unacceptable,
                 .release,
                 "The update of \(name) is failing, and this change would replace another working task with the failing release.",
-                remedy: remedy
+                unless: remedy
             )
         }
-        if let canaryRisk { return Hazard(.unacceptable, .release, canaryRisk, remedy: remedy) }
+        if let canaryRisk { return Hazard(.release, canaryRisk, unless: remedy) }
         // A scale-down can make the room that the release waits for, so it needs no warning.
         guard verdict == .waiting, effect.addedSlots >= 0 else { return nil }
         return Hazard(
-            .notable,
             .release,
             "\(name): a new task is waiting for a node, and this change can stop another working task for one that must wait too."
         )
@@ -128,10 +120,10 @@ struct HeldRelease {
             isHeld || verdict == .failing
         else { return nil }
         return Hazard(
-            isRotation ? .harmful : .notable,
+
             .release,
             "The update of \(service.name) is unfinished, and this change gives its new \(Amount.list(kept, limit: 3)) to \(Amount.count(old.count, "working task")).",
-            remedy: remedy
+            unless: isRotation ? remedy : nil
         )
     }
 

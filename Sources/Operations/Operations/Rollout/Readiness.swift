@@ -58,5 +58,5 @@ package enum Readiness: Comparable, Sendable {
 
 extension ClusterSnapshot {
     /// The end of the time that skep has observed, after which a task may have failed.
-    var observed: Moment { min(now, readAt ?? now) }
+    package var observed: Moment { min(now, readAt ?? now) }
 }

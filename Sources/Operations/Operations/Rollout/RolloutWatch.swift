@@ -74,12 +74,18 @@ package struct RolloutWatch: Sendable {
             }
     }
 
-    /// Continues the starts that add one slot at a time, and the updates that a successful exit has
-    /// paused, which reruns no completed slot.
+    /// Pins the new services that run, and continues the starts that add one slot at a time.
+    ///
+    /// It also resumes the updates that a successful exit has paused, which reruns no completed slot.
     private func resumptions(in snapshot: ClusterSnapshot) -> [ClusterCommand] {
         let (store, now) = (snapshot.store, snapshot.now)
-        return services.filter { !$0.state.isOver }.compactMap { store.service($0.id) }.compactMap {
-            service in
+        return services.compactMap { watch in
+            guard let service = store.service(watch.id) else { return nil }
+            if watch.occasion == .change, let pin = service.pinningOnceRunning(in: store, now: now)
+            {
+                return pin
+            }
+            if watch.state.isOver { return nil }
             if service.isPartlyStarted {
                 return SlotStart(of: DataLocation(of: service, in: store, now: now))?.nextSpec.map(
                     service.updating

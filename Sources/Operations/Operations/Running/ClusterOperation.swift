@@ -38,8 +38,7 @@ package protocol ClusterOperation: Sendable {
     /// Replaces ``receive(_:)`` in an operation that tracks its commands itself.
     mutating func receive(_ result: Result<CommandOutcome, EngineError>, of command: ClusterCommand)
         -> NextStep
-    /// Whether a docker command makes the same change, so that skep only warns of Swarm's behavior.
-    func followsDocker(_ command: ClusterCommand) -> Bool
+
     /// Whether ``Admission`` checks the command as if the user had sent it alone.
     func isUserChange(_ command: ClusterCommand) -> Bool
     /// Reports the result of one of the ``effects``.
@@ -58,7 +57,7 @@ extension ClusterOperation {
     package var obstacles: [Obstacle] { [] }
 
     package mutating func observe(_ snapshot: ClusterSnapshot) {}
-    package func followsDocker(_ command: ClusterCommand) -> Bool { false }
+
     package func isUserChange(_ command: ClusterCommand) -> Bool { false }
 
     package mutating func receive(
@@ -160,6 +159,11 @@ extension ClusterCommand {
     /// The spec that a service has after the command, which can be Swarm's own rollback.
     package func resultingSpec(in store: Store) -> ServiceSpec? {
         spec ?? service.flatMap { store.service($0)?.previousSpec }
+    }
+
+    /// Whether the command returns a service to an earlier spec.
+    package var startsRollback: Bool {
+        if case .rollbackService = self { true } else { spec?.marker?.kind == .rollback }
     }
 
     /// The service that the command updates or rolls back.

@@ -10,6 +10,8 @@ package struct OperationDryRun<Operation: ClusterOperation>: ForecastScript {
     private var runner: OperationRunner<Operation>?
     private var rejections: [Obstacle] = []
     private var hasBegun = false
+    /// For each command without a response, whether the operation does not know of it.
+    private var isPreparation: [Bool] = []
 
     /// - Parameters:
     ///   - accepted: The risks that the user has accepted.
@@ -31,10 +33,15 @@ package struct OperationDryRun<Operation: ClusterOperation>: ForecastScript {
             }
             hasBegun = true
         }
-        return runner?.step(ClusterSnapshot(of: store, now: now)).map(\.command) ?? []
+        let steps = (runner?.step(ClusterSnapshot(of: store, now: now)) ?? []).map(
+            \.simulatedWrites
+        )
+        isPreparation = steps.flatMap { writes in writes.indices.map { $0 < writes.count - 1 } }
+        return steps.flatMap(\.self)
     }
 
     package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
+        if !isPreparation.isEmpty, isPreparation.removeFirst() { return }
         runner?.receive(result, now: now)
     }
 

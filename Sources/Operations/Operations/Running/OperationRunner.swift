@@ -70,11 +70,13 @@ package struct OperationRunner<Operation: ClusterOperation>: Sendable {
         let commands = gate.send(operation.step(snapshot), now: snapshot.now)
         var admitted: [AdmittedCommand] = []
         for command in commands {
-            let requester = Requester(
-                operation.isUserChange(command) ? nil : operation.claim ?? .rollout,
-                accepting: accepted,
-                followsDocker: operation.followsDocker(command)
+            let isUserChange = operation.isUserChange(command)
+            var requester = Requester(
+                isUserChange ? nil : operation.claim ?? .rollout,
+                accepting: accepted
             )
+            requester.isPlanned = !isUserChange
+            requester.rollsBack = operation.isUndo || command.startsRollback
             do {
                 let draft = ChangeDraft(commands: [command], isAutomatic: !operation.isUndo)
                 let allowed = try ChangePlan(

@@ -96,7 +96,7 @@ extension ContainerSpec {
 }
 
 extension String {
-    fileprivate func isInside(_ directory: String) -> Bool {
+    func isInside(_ directory: String) -> Bool {
         split(separator: "/").starts(with: directory.split(separator: "/"))
     }
 }

@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 import ClusterSession
 import SwarmModel
 package import SwarmStore
@@ -69,7 +69,7 @@ extension DataLocation {
     }
 
     /// The nodes that the current tasks are assigned to.
-    var usedNodes: [NodeID] {
+    package var usedNodes: [NodeID] {
         store.tasks(of: service.id).filter { $0.isLive && $0.isDesired }.compactMap(\.nodeID)
             .uniqued()
     }
@@ -81,7 +81,7 @@ extension DataLocation {
 
     /// The nodes that the replicas have left, even if the service is stopped now.
     var departures: [Departure] {
-        let spec = service.userSpec
+        let spec = service.spec.lasting
         let volumes = unmovedVolumes
         guard service.isReplicated, !volumes.isEmpty else { return [] }
         let record = record

@@ -17,10 +17,12 @@ package struct DataLocation: Sendable {
     }
 
     package let mounts: [DataMount]
-    let service: Service
+    package let service: Service
+    /// The spec whose mounts count.
+    let spec: ServiceSpec
     let store: Store
     let now: Moment
-    private let inventories: NodeInventories
+    let inventories: NodeInventories
 
     /// `spec` selects the mounts, if the service is about to get another spec.
     package init(
@@ -35,6 +37,7 @@ package struct DataLocation: Sendable {
         self.now = now
         self.inventories = inventories
         let spec = spec ?? service.spec
+        self.spec = spec
         let anyNode =
             spec.hasVolumes
             ? store.tasks(of: service.id).lazy.compactMap(\.nodeID).first ?? store.nodes.first?.id
@@ -42,12 +45,6 @@ package struct DataLocation: Sendable {
         let anonymous = inventories.values.flatMap { $0.anonymousMounts[service.id] ?? [] }
         mounts = spec.dataMounts(on: anyNode, in: store, anonymous: anonymous.sorted())
     }
-
-    /// The local volumes that outlast a task, and that a task must not start without.
-    package var volumes: [String] { mounts.protected.names(of: .named) }
-
-    /// Those volumes, and the host paths of a database.
-    package var localData: [String] { mounts.protected.lastingLocalNames }
 
     /// The node of each replica's volumes and bind mounts, or `nil` if that is unknown.
     ///
@@ -71,6 +68,29 @@ package struct DataLocation: Sendable {
             "\(service.name) loses its data in \(path), because a new task gets an empty anonymous volume. Dump the database first, and mount a named volume there."
     }
 
+    var discardHazard: Hazard? {
+        discardWarning.map {
+            Hazard(
+                .data,
+                $0,
+                unless: "If the data is disposable, set the label \(DataMount.label)=any."
+            )
+        }
+    }
+
+    /// The command that moves the service together with its volumes, if it can move.
+    package func volumeMove(from node: NodeID) -> QuotedCommand? {
+        guard let volume = volumes.first,
+            let target = VolumeMovePlan.suggestedTarget(
+                for: volume,
+                of: service,
+                on: node,
+                in: store
+            )
+        else { return nil }
+        return "skep volume move \(volume) --to \(store.argument(for: target.id))"
+    }
+
     /// Whether the nodes' own lists could show data that the managers do not know of.
     package var needsVolumeLists: Bool {
         if volumes.isEmpty { return false }
@@ -91,7 +111,9 @@ package struct DataLocation: Sendable {
     // MARK: - The evidence, from the strongest to the weakest
 
     /// The volumes and host paths that stay on a node after a task has ended.
-    var sources: [String] { mounts.names(of: .named, .bind) }
+    var sources: [String] {
+        mounts.filter { $0.kind == .bind || $0.storage != .portable }.map(\.name).uniqued()
+    }
 
     private var isStopped: Bool { service.spec.mode.replicas == 0 }
 
@@ -104,11 +126,17 @@ package struct DataLocation: Sendable {
     /// `isObserved` is true if the service's own tasks or operation show the nodes.
     func search() -> (homes: [Home]?, isObserved: Bool) {
         if sources.isEmpty { return ([], false) }
+        if service.isPartlyStarted, let record { return (record.homes, false) }
         let history = ReleaseHistory(of: service, in: store, now: now)
         let writers = lastWriters(history)
         // A scale to 0 deletes the last task of each slot, so the remaining tasks can be outdated.
         let observed = pinnedNodes(besides: writers)?.homes ?? (isStopped ? nil : writers)
         if let observed, !observed.isEmpty { return (observed, true) }
+        let mayHaveRun =
+            writers == nil || isStopped || store.tasks(of: service.id).contains(where: \.wasStarted)
+        if mayHaveRun, mountsData(service.spec.task), let pin = service.spec.pin, pin.isOnOneNode {
+            return (pin.nodes(in: store).map(\.id).homes, true)
+        }
         if let recorded = recordedHomes(history, wereTasksLost: writers == nil) {
             return (recorded, false)
         }
@@ -128,9 +156,10 @@ package struct DataLocation: Sendable {
     private func pinnedNodes(besides writers: [Home]?) -> [NodeID]? {
         guard let marker = service.spec.marker else { return nil }
         if marker.kind == .volume { return marker.node.map { [$0] } }
-        let isWaitingForNode = marker.kind.isPin && writers?.isEmpty != false
-        let isUpdating = VolumePin.isPart(of: service.spec) && !store.hasUnneededPin(service)
-        guard isWaitingForNode || isUpdating else { return nil }
+        // Releases up to 8988094b kept a service on its nodes with the constraints of a marker.
+        guard !marker.kind.isMove, !marker.constraints.isEmpty, writers?.isEmpty != false else {
+            return nil
+        }
         return store.nodes.filter(service.spec.allows).map(\.id)
     }
 
@@ -163,6 +192,11 @@ package struct DataLocation: Sendable {
         let moved = sources.compactMap { VolumeRecord(of: $0, in: store) }.first(where: \.isMoved)
         if let home = moved?.home, service.spec.allows(home) { return [Home(node: home.id)] }
         guard let record else { return nil }
+        // Someone has removed the volumes.
+        let wereAsked = record.homes.allSatisfy { inventories[$0.node] != nil }
+        if wereAsked, sources == volumes, listedCopies.isEmpty, store.service(service.id) == nil {
+            return []
+        }
         // The tasks that a stop leaves behind are older than its record.
         if wereTasksLost, !isStopped || record.isOlder(than: service) {
             return history.current.author == nil ? nil : record.homes
@@ -174,9 +208,9 @@ package struct DataLocation: Sendable {
         return hasNewerCopy ? allowedNodes?.homes : record.homes
     }
 
-    /// The nodes that the service's own constraints allow, if they leave Swarm no choice.
+    /// The nodes that the service's constraints allow, if they leave Swarm no choice.
     var allowedNodes: [NodeID]? {
-        let spec = service.userSpec
+        let spec = service.spec.lasting
         let allowed = store.nodes.filter(spec.allows)
         return allowed.count <= max(1, spec.mode.replicas ?? 0) ? allowed.map(\.id) : nil
     }

@@ -67,6 +67,20 @@ package struct DataRecord: Sendable {
 
     static func isRecord(_ config: Config) -> Bool { labels.text(of: config) != nil }
 
+    /// The command that records the node of each slot of a service that does not exist yet.
+    static func write(slots nodes: [Node], of spec: ServiceSpec, in store: Store) -> ClusterCommand?
+    {
+        let contents = Contents(
+            volumes: spec.namedVolumes,
+            nodes: nodes.map(RecordedNode.init),
+            slots: nodes.indices.map { UInt64($0 + 1) }
+        )
+        guard Self(of: spec.name, in: store)?.contents != contents,
+            let text = try? OrderedJSON.compact(contents)
+        else { return nil }
+        return labels.write(text, owner: "", to: name(of: spec.name), in: store)
+    }
+
     /// The command to send before another one that can remove the tasks which show the nodes.
     package static func write(before command: ClusterCommand, in store: Store, now: Moment)
         -> ClusterCommand?

@@ -12,7 +12,7 @@ struct MovedVolumeRisk {
     init?(of spec: ServiceSpec, replacing service: Service?, in store: Store) {
         guard spec.mode.replicas != 0, !spec.hasDisposableData else { return nil }
         for record in VolumeRecord.all(of: spec, in: store) {
-            let old = service?.userSpec
+            let old = service?.spec.lasting
             let running = old.flatMap {
                 $0.mode.replicas != 0 && $0.namedVolumes.contains(record.volume) ? $0 : nil
             }
@@ -60,7 +60,9 @@ struct MovedVolumeRisk {
                 "\(spec.name) could start on \(name) without its data. skep moved volume \(volume) to \(home)."
         }
         let pin = record.home.map { VolumeMovePlan.constraint(selecting: $0, in: store) }
-        let current = spec.task.placement.constraints.first(where: VolumeMovePlan.selectsOneNode)
+        let current = spec.withoutMarker.task.placement.constraints.first(
+            where: VolumeMovePlan.selectsOneNode
+        )
         switch (current, pin) {
         case (let current?, let pin?): remedy = "Change the constraint '\(current)' to '\(pin)'."
         case (nil, let pin?): remedy = "Use the constraint '\(pin)'."
@@ -87,26 +89,6 @@ extension ServiceSpec {
         guard isAway else { return self }
         var spec = self
         spec.task.placement.constraints = service.userSpec.task.placement.constraints
-        return spec
-    }
-
-    /// Returns a spec from a file with the constraint that a volume move added, if the file has no
-    /// constraint that contradicts it.
-    package func pinnedToMovedVolumes(replacing service: Service?, in store: Store) -> ServiceSpec {
-        guard let home = VolumeRecord.all(of: self, in: store).first(where: \.isMoved)?.home,
-            case .replicated = mode, allows(home),
-            store.nodes.contains(where: { $0.id != home.id && allows($0) })
-        else { return self }
-        // If another client has already moved the service, a pin would abandon its newer writes.
-        let tasks = service.map { store.tasks(of: $0.id) } ?? []
-        let isElsewhere = tasks.contains {
-            $0.isLive && $0.isDesired && ($0.nodeID ?? home.id) != home.id
-        }
-        guard !isElsewhere else { return self }
-        var spec = self
-        spec.task.placement.constraints.append(
-            VolumeMovePlan.constraint(selecting: home, in: store)
-        )
         return spec
     }
 }

@@ -7,11 +7,6 @@ struct RecordedNode: Hashable, Codable, Sendable {
     let id: NodeID
     let hostname: String
 
-    init(_ node: Node) {
-        id = node.id
-        hostname = node.description.hostname
-    }
-
     func node(in store: Store) -> Node? {
         if let node = store.node(id), node.status.state != .down { return node }
         let named = store.nodes.filter { $0.description.hostname == hostname }
@@ -19,4 +14,8 @@ struct RecordedNode: Hashable, Codable, Sendable {
         if ready.count == 1 { return ready.first }
         return store.node(id) ?? (named.count == 1 ? named.first : nil)
     }
+}
+
+extension RecordedNode {
+    init(_ node: Node) { self.init(id: node.id, hostname: node.description.hostname) }
 }

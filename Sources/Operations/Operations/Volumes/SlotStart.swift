@@ -16,8 +16,9 @@ struct SlotStart {
         service = location.service
         store = location.store
         guard service.spec.hasVolumePerSlot, !location.volumes.isEmpty,
-            let found = service.isPartlyStarted ? location.record?.homes : location.search().homes,
-            let count = service.stoppedCount ?? service.spec.mode.replicas, found.count == count
+            let found = location.search().homes,
+            let count = service.stoppedCount ?? service.spec.mode.replicas,
+            count == 0 || found.count == count
         else { return nil }
         let bySlot = found.sorted { ($0.slot ?? 0) < ($1.slot ?? 0) }
         homes = bySlot.map(\.node)
@@ -29,6 +30,8 @@ struct SlotStart {
         else { return nil }
     }
 
+    var count: Int { homes.count }
+
     /// The limit of replicas per node that leaves room only for the last of these slots.
     private func limit(forSlots count: Int) -> UInt64? {
         let tasks = Dictionary(grouping: homes.prefix(count)) { $0 }.mapValues(\.count)
@@ -38,28 +41,26 @@ struct SlotStart {
 
     /// The spec with one more slot, or `nil` until the last slot has its node.
     var nextSpec: ServiceSpec? {
-        let started = Int(clamping: service.spec.mode.replicas ?? 0)
+        let own = service.stoppedCount == nil ? nil : service.spec.labels[Service.stoppedLabel]
+        guard own != nil || service.spec.mode.replicas == 0 else { return nil }
+        let label = own ?? "\(homes.count)@\(service.meta.version)"
+        // Another client may have scaled the service during an interrupted start.
+        let step = label.split(separator: "+").dropFirst().first.flatMap { Int($0) }
+        let started = service.spec.mode.replicas == 0 ? 0 : max(0, step ?? 0)
         let assigned = store.tasks(of: service.id).count {
             $0.isLive && $0.isDesired && $0.nodeID != nil
         }
-        guard started < homes.count, assigned >= started,
-            let label = service.spec.labels[Service.stoppedLabel]
-        else { return nil }
+        guard started < homes.count, assigned >= started else { return nil }
         let count = started + 1
         var spec = service.userSpec
         spec.mode = .replicated(replicas: UInt64(count))
         spec.labels[Service.stoppedLabel] =
             count == homes.count ? nil : label.prefix { $0 != "+" } + "+\(count)"
-        let constraints = PinnedService.constraints(
-            keeping: spec,
-            on: Set(homes.prefix(count)),
-            in: store
+        let excluded = store.nodes.map(\.id).filter { !homes.prefix(count).contains($0) }
+        let marker = ServiceMarker(
+            .supervise,
+            constraints: excluded.map(ServiceMarker.constraint(avoiding:))
         )
-        return VolumePin.mark(
-            spec,
-            constraints,
-            limit: limit(forSlots: count),
-            spec.update ?? .standard
-        )
+        return marker.applied(to: spec, maxReplicas: limit(forSlots: count)) { _ in }
     }
 }

@@ -217,9 +217,9 @@ package struct VolumeMove: ClusterOperation {
         isTakenOver = marker != nil
         if isTakenOver { return end("another skep has taken over the move") }
         // This process or `skep cleanup` removes the marker once the service runs.
-        let isStarted = runningSince != nil || PinnedService.isRunning(current, in: store)
+        let isStarted = runningSince != nil || StopInPlace.isRunning(current, in: store)
         guard phase == .starting, isStarted,
-            current.spec.task.placement == marked.withoutMarker.task.placement
+            current.userSpec.task.placement == marked.withoutMarker.task.placement
         else { return end("another client changed the service") }
         home = marked.marker?.node
         end(nil)
@@ -262,11 +262,7 @@ package struct VolumeMove: ClusterOperation {
                 end("\(name) has left \(plan.source.displayName) for \(other.displayName)")
                 return nil
             }
-            var marker = ServiceMarker(
-                .volume,
-                node: plan.source.id,
-                constraints: plan.pin(in: snapshot.store)
-            )
+            var marker = ServiceMarker(.volume, node: plan.source.id)
             marker.destination = plan.isInPlace ? nil : plan.target.id
             marker.transfer = plan.transfer
             wasIncomplete =
@@ -337,7 +333,7 @@ package struct VolumeMove: ClusterOperation {
     {
         var marker = ServiceMarker(.volume, node: old.node)
         let avoidance = old.node.map(ServiceMarker.constraint(avoiding:))
-        marker.constraints = old.constraints.filter { $0 != avoidance }
+
         // Even `docker service scale` must not start the service on a partial restore. A global
         // service stops only on this node.
         if let avoidance, old.transfer?.stage == .overwriting || isStopped && spec.mode == .global {
@@ -394,7 +390,7 @@ extension VolumeMove {
             return isStopping ? nil : pinned(service.userSpec, by: marker, isStopped: false)
         }
         removePartialCopyIfNeeded()
-        guard PinnedService.isRunning(service, in: store) else {
+        guard StopInPlace.isRunning(service, in: store) else {
             runningSince = nil
             return handleDelay(of: service, marker, on: node, snapshot)
         }
@@ -444,14 +440,7 @@ extension VolumeMove {
         if marker.transfer != nil, marker.source == nil {
             // The marker would block the repair of a service that keeps crashing.
             failure = failure ?? reason
-            let spec = service.userSpec
-            let store = snapshot.store
-            guard !spec.hasDisposableData, !spec.onlyReadsVolumes,
-                store.nodes.count(where: spec.allows) > 1
-            else {
-                return spec
-            }
-            return PinnedService.pinned(spec, by: .restore, for: node.id, replicas: [:], in: store)
+            return service.userSpec
         }
         guard let constraints = marker.sourceConstraints else {
             end(reason)
@@ -471,12 +460,7 @@ extension VolumeMove {
         self.problemSince = nil
         var spec = service.userSpec
         spec.task.placement.constraints = constraints
-        let pin = PinnedService.constraints(
-            keeping: spec,
-            on: Set([marker.source].compactMap(\.self)),
-            in: snapshot.store
-        )
-        var back = ServiceMarker(.volume, node: marker.source, constraints: pin)
+        var back = ServiceMarker(.volume, node: marker.source)
         back.source = node.id
         return pinned(spec, by: back, isStopped: true)
     }

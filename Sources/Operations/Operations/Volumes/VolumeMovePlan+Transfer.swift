@@ -31,19 +31,6 @@ extension VolumeMovePlan {
         return writers + plans.filter(\.service.spec.onlyReadsVolumes)
     }
 
-    /// The constraints that start the service on the nodes where it has run.
-    func pin(in store: Store) -> [String] {
-        guard service.isReplicated else { return [] }
-        let homes =
-            transfer == nil || !service.spec.onlyReadsVolumes
-            ? nil : DataLocation(of: service, in: store, now: store.now).nodes
-        return PinnedService.constraints(
-            keeping: service.userSpec,
-            on: Set((homes ?? []) + [source.id]),
-            in: store
-        )
-    }
-
     /// Returns `nil` if the service need not stop.
     private init?(
         _ transfer: VolumeTransfer,
@@ -70,7 +57,7 @@ extension VolumeMovePlan {
             if isStopped { return nil }
             throw Rejection("skep cannot stop \(name) on only one of its nodes. \(remedy)")
         }
-        let marker = store.activeMarker(of: service)
+        let marker = service.spec.marker
         guard isStopped || marker != nil || !Workload(of: service, in: store, now: store.now).exits
         else {
             throw Rejection(

@@ -96,7 +96,7 @@ package struct VolumeMovePlan: Sendable {
     {
         let service = try Self.service(of: volume, in: store)
         let name = service.name
-        let marker = store.activeMarker(of: service)
+        let marker = service.spec.marker
         guard service.isReplicated else {
             throw Rejection("\(name) is not a replicated service, so it cannot move to one node")
         }
@@ -172,7 +172,7 @@ package struct VolumeMovePlan: Sendable {
         throws(Rejection)
     {
         let isBusy =
-            store.activeMarker(of: service) != nil || service.updateStatus?.state.isActive == true
+            service.spec.marker != nil || service.updateStatus?.state.isActive == true
         guard UpdatePause.isPaused(service) || (isBusy && !isResumed) else { return }
         throw Rejection(
             "\(service.name) has an unfinished update or operation. "
@@ -192,7 +192,8 @@ package struct VolumeMovePlan: Sendable {
             )
         }
         let replicas = Int(clamping: max(1, moved.spec.mode.replicas ?? 1))
-        let room = TaskFit(moved, in: store).room(for: replicas)
+        let others = Set(store.nodes.map(\.id)).subtracting([target.id])
+        let room = TaskFit(moved, in: store).room(for: replicas, excluding: others)
         guard let limit = room.limit else { return }
         let port = room.port.map { " (port \($0))" } ?? ""
         throw Rejection(
@@ -202,12 +203,7 @@ package struct VolumeMovePlan: Sendable {
 
     /// Returns the constraint that only this node meets.
     package static func constraint(selecting node: Node, in store: Store) -> String {
-        // Swarm compares hostnames without regard to case.
-        guard
-            let byName = try? Constraint(parsing: "node.hostname == \(node.description.hostname)"),
-            store.nodes.filter(byName.matches).map(\.id) == [node.id]
-        else { return "node.id == \(node.id)" }
-        return byName.description
+        DataPin(on: [node], in: store)?.constraint ?? ""
     }
 
     package static func selectsOneNode(_ text: String) -> Bool {
@@ -243,11 +239,11 @@ package struct VolumeMovePlan: Sendable {
         return node
     }
 
-    /// Replaces the constraints that select one node with the constraint for the target.
+    /// Replaces the user's constraints that select one node with the constraint for the target.
     package func moved(_ spec: ServiceSpec) -> ServiceSpec {
-        var spec = Self.unpinned(spec)
-        spec.task.placement.constraints.append(constraint)
-        return spec
+        var moved = Self.unpinned(spec)
+        if moved != spec { moved.task.placement.constraints.append(constraint) }
+        return moved
     }
 
     private static func unpinned(_ spec: ServiceSpec) -> ServiceSpec {

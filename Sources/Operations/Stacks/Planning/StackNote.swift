@@ -20,6 +20,8 @@ package enum StackNote: Hashable, Sendable {
     /// The deployment gives all tasks the release of an unfinished canary.
     case endsCanary(service: String)
     case risk(Risk)
+    /// A service stays with its data, which is no difference from its file.
+    case pin(String, isNew: Bool)
     /// Docker cannot update these settings of an existing network, secret or config.
     case keptSettings(StackPlan.Kind, name: String, fields: [String])
     /// The nodes that already have this volume do not apply these settings.

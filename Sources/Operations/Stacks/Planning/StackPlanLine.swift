@@ -56,6 +56,7 @@ extension StackNote {
                 kind: nil,
                 values: [name, fields.joined(separator: ", ")]
             )
+        case .pin(let text, _): StackPlanLine(message: "%@", kind: nil, values: [text])
         case .wave(let number, let services):
             StackPlanLine(
                 message: "Wave %@: %@",

@@ -10,26 +10,23 @@ import SwarmStore
 extension StackSteps {
     var now: Moment { request.facts.now ?? store.now }
 
+    private var requester: Requester {
+        var requester = Requester(.deployment, accepting: request.rollout.accepted)
+        requester.inventories = request.inventories
+        requester.removed = prunesAtOnce ? prunable.map(\.id) : []
+        return requester
+    }
+
     func changePlan(_ command: ClusterCommand? = nil, using resources: [ClaimedResource] = [])
         -> ChangePlan
     {
         ChangePlan(
             command.map { [$0] } ?? [],
             using: resources,
-            by: request.requester(of: command),
+            by: requester,
             in: store,
             now: now
         )
-    }
-
-    /// Returns a spec that keeps the service with its moved volumes, if that is possible.
-    func keepingVolumes(_ spec: ServiceSpec, of stored: Service?) -> ServiceSpec {
-        if acceptsDataLoss(of: spec.name) { return spec }
-        return spec.pinnedToMovedVolumes(replacing: stored, in: store)
-    }
-
-    private func acceptsDataLoss(of service: String) -> Bool {
-        request.rollout.accepted.accepts(.data, service: service, node: name.text)
     }
 
     /// Returns the operation whose marker stays on a service, unless the file has a new release.
@@ -52,12 +49,16 @@ extension StackSteps {
         let unchanged = step.item.change == .unchanged ? store.service(named: step.item.name) : nil
         let plan = changePlan(step.command, using: unchanged.map { [.service($0.id)] } ?? [])
         step.command = plan.commands.first
-        step.note = plan.pins.first?.english ?? step.note
+        step.pin =
+            plan.pins.first ?? unchanged.flatMap { $0.spec.pin?.note(for: $0.name, isNew: false) }
+        step.isPinNew =
+            step.command?.spec?.pin?.constraint
+            != store.service(named: step.item.name)?.spec.pin?.constraint
         step.warnings = plan.warnings
         if let effect = plan.effects.first {
             step.count(
                 effect,
-                keptLogin: plan.keptLogins.values.first,
+
                 sendsLogin: options.sendsRegistryAuth
             )
         }
@@ -73,10 +74,51 @@ extension StackSteps {
         return step
     }
 
+    /// Chooses the nodes of the new services that share a volume, or that nobody waits for.
+    ///
+    /// The others are pinned once they run. `planned` has the services of the file.
+    func placingNewServices(_ steps: [Step], planned: Store) -> [Step] {
+        var new: [String: DataLocation] = [:]
+        for case .createService(let spec)? in steps.map(\.command)
+        where spec.pin == nil && spec.mode.replicas != 0 {
+            let location = DataLocation(
+                of: Service(planned: spec),
+                mounting: spec,
+                in: planned,
+                now: now
+            )
+            if location.staysWithData { new[spec.name] = location }
+        }
+        var steps = steps
+        var placement = FirstPlacement(in: store)
+        for name in steps.map(\.item.name) where new[name] != nil {
+            var group: [String] = []
+            var pending = [name]
+            while let next = pending.popLast() {
+                guard let location = new.removeValue(forKey: next) else { continue }
+                group.append(next)
+                pending += location.companions.map(\.service.name)
+            }
+            let members = steps.indices.filter { group.contains(steps[$0].item.name) }
+            let specs = members.compactMap { steps[$0].command?.spec }
+            // An image that its registry lacks may exist on only one node.
+            let isPredictable =
+                FirstPlacement.isPredictable(specs[0]) && response(for: specs[0])?.isFailure != true
+            guard group.count > 1 || isPredictable && !request.waits && !request.rollout.isStaged
+            else { continue }
+            for (index, spec) in zip(members, placement.pinning(specs)) {
+                steps[index].command = .createService(spec)
+                steps[index].pin = spec.pin?.note(for: spec.name, isNew: true)
+                steps[index].isPinNew = true
+            }
+        }
+        return steps
+    }
+
     /// The commands that forget a move, after the user has accepted that its service leaves the data.
     var abandonedVolumes: [ClusterCommand] {
         guard !request.rollout.accepted.isEmpty else { return [] }
-        let unaccepted = Requester(.deployment, followsDocker: true)
+        let unaccepted = Requester(.deployment)
         return services(resolver: nil).compactMap(\.command).flatMap {
             command -> [ClusterCommand] in
             let refusals = ChangePlan([command], by: unaccepted, in: store, now: now).refusals
@@ -88,34 +130,17 @@ extension StackSteps {
     }
 }
 
-extension StackRequest {
-    /// A plain deployment does not wait for updates, so it pins only the services that it starts.
-    func requester(of command: ClusterCommand? = nil) -> Requester {
-        var requester = Requester(
-            .deployment,
-            accepting: rollout.accepted,
-            followsDocker: !rollout.isStaged && command?.spec?.canary == nil
-        )
-        requester.inventories = inventories
-        return requester
-    }
-}
-
 extension StackSteps.Step {
     /// Counts the restarts of the step, which depend on whether credentials go with it.
     fileprivate mutating func count(
         _ effect: WriteEffect,
-        keptLogin: LocalizedText?,
+
         sendsLogin: Bool
     ) {
         let name = item.name
-        item.restarts = effect.stoppedCount(sendsLogin: sendsLogin && keptLogin == nil)
+        item.restarts = effect.stoppedCount(sendsLogin: sendsLogin)
         guard sendsLogin, !effect.replacedByLogin.isEmpty else { return }
-        if let keptLogin {
-            warnings.append(Risk(.image, keptLogin, service: name))
-            if item.change == .credentials { (item.change, command) = (.unchanged, nil) }
-            return
-        }
+
         let tasks = Amount.count(effect.replacedByLogin.count, "task")
         warnings.append(
             Risk(

@@ -86,6 +86,9 @@ extension StackSteps {
             if let note = step.note {
                 notes.append(.risk(Risk(.operation, LocalizedText(named: note))))
             }
+            if let pin = step.pin {
+                notes.append(.pin(pin.english, isNew: step.isPinNew && step.command != nil))
+            }
             guard let spec = step.command?.spec else { continue }
             if spec.canary != nil {
                 notes += canaryNotes(for: spec)

@@ -36,7 +36,10 @@ extension StackSteps {
             store.put(Service(id: id, spec: spec))
             return step
         }
-        return startingCanaries(keepingReleasesHeld(steps)).map(admitted)
+        return placingNewServices(
+            startingCanaries(keepingReleasesHeld(steps)).map(admitted),
+            planned: store
+        )
     }
 
     /// Returns the desired specs, with references to replaced configs and secrets updated.
@@ -77,14 +80,11 @@ extension StackSteps {
             )
         }
         let stored = store.service(named: desired.name)
-        var spec = keepingVolumes(pinned(desired, stored: stored), of: stored)
-        if let pin = spec.task.placement.constraints.last,
-            spec.task.placement.constraints != desired.task.placement.constraints
-        {
-            note =
-                "\(spec.name) keeps the constraint '\(pin)', because skep moved its volumes there."
+        // An export has the pin of its swarm.
+        var spec = pinned(desired.pinned(by: nil), stored: stored)
+        if let stored {
+            spec = spec.spelled(like: stored.spec.lasting).spelled(like: stored.userSpec)
         }
-        if let stored { spec = spec.spelled(like: stored.userSpec) }
         if let stored, workload.exits { note = protectRuns(of: stored, in: &spec) ?? note }
         let plan: CanaryPlan?
         do { plan = workload.exits ? nil : try request.canaryPlan(for: spec) } catch {
@@ -112,7 +112,7 @@ extension StackSteps {
         let claim = keptClaim(on: stored)
         let kept = claim == nil ? spec : stored.keepingRollout(in: spec)
         let update = stored.updating(to: protected(kept, replacing: stored, in: store))
-        let current = claim == nil ? stored.spec : stored.userSpec
+        let current = claim == nil ? stored.spec.pinned(by: nil) : stored.userSpec
         if let claim, kept.marker != nil, plan == nil {
             note = "\(spec.name) stays in \(claim.description.english). \(claim.remedy.english)"
         }

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Compose
+import Localization
 import Operations
 import SwarmModel
 import SwarmStore
@@ -11,8 +12,10 @@ struct StackSteps {
         var item: StackPlan.Item
         /// The command to send, or `nil` if the step sends none.
         var command: ClusterCommand?
-        /// How the step differs from the file in order to keep a pin, a pause or a canary.
+        /// How the step differs from the file in order to keep a pause or a canary.
         var note: String?
+        var pin: LocalizedText?
+        var isPinNew = false
         var warnings: [Risk] = []
     }
 

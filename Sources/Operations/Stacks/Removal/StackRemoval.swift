@@ -55,8 +55,8 @@ package struct StackRemoval: Sendable {
     ///
     /// - Source: swarmkit: manager/controlapi/network.go (`removeNetwork`).
     private func send(_ command: ClusterCommand) async throws(EngineError) {
-        // The front end has asked the user about the operations that are in the way.
-        let requester = Requester(accepting: [RiskAcceptance(.operation)])
+        // The front end has asked the user about the operations that are in the way, and about the data.
+        let requester = Requester(accepting: [RiskAcceptance(.operation), RiskAcceptance(.data)])
         for attempt in 1... {
             do {
                 _ = try await session.submitUnlessCanceled(command, by: requester)

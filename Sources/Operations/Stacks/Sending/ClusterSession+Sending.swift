@@ -1,4 +1,3 @@
-import Localization
 import UncheckedWrites
 package import Basics
 package import ClusterSession
@@ -27,14 +26,12 @@ extension ClusterSession {
         _ admitted: AdmittedCommand,
         options: RequestOptions = RequestOptions(),
         isRollback: Bool = false,
-        removesOrphans: Bool = true
+        removesOrphans: Bool = true,
+        pause: ExitPause = { _ in (try? await Task.sleep(for: .milliseconds(250))) != nil }
     ) async throws(EngineError) -> CommandOutcome {
-        let resolved = await withDigest(admitted.command, options)
-        let (command, options, warning) = await withLogin(
-            resolved.command,
-            resolved.options,
-            unless: admitted.keptLogin
-        )
+        let prepared = try await prepare(admitted, pause: pause)
+        let resolved = await withDigest(prepared, options)
+        let (command, options, warning) = await withLogin(resolved.command, resolved.options)
         var outcome = try await recordingReleases(
             around: command,
             isRollback: isRollback || admitted.command.startsRollback,
@@ -60,17 +57,11 @@ extension ClusterSession {
         return (.updateService(id, version: version, spec: spec), options)
     }
 
-    /// Gives a rollback the best registry credentials that skep may use, and withholds harmful ones.
+    /// Gives a rollback the best registry credentials that skep may use.
     private func withLogin(
         _ command: ClusterCommand,
-        _ options: RequestOptions,
-        unless keptLogin: LocalizedText?
+        _ options: RequestOptions
     ) async -> (command: ClusterCommand, options: RequestOptions, warning: String?) {
-        if options.sendsRegistryAuth, let warning = keptLogin?.english {
-            var options = options
-            options.sendsRegistryAuth = false
-            return (command, options, warning)
-        }
         // A login that goes with a stack file's spec is sent as docker sends it.
         let mayRenew = options.sendsRegistryAuth && !options.replacesSpec
         guard command.startsRollback || mayRenew else { return (command, options, nil) }
@@ -123,7 +114,7 @@ extension ClusterSession {
     /// obsolete records afterward.
     ///
     /// The change is sent even if the record cannot be written, because it may be urgent.
-    private func recordingReleases(
+    func recordingReleases(
         around command: ClusterCommand,
         isRollback: Bool = false,
         isAutomatic: Bool = false,

@@ -39,11 +39,7 @@ package enum RollbackLogin: Sendable {
 
     package func warning(for spec: ServiceSpec) -> String? {
         let image = ImageMessages.short(spec.task.container.image)
-        // The tasks keep the constraint of a pin, so new credentials alone would move them.
-        let pin = (spec.marker?.constraints ?? []).map {
-            " --constraint-add " + QuotedCommand.quoted($0)
-        }
-        let update = "docker service update --with-registry-auth\(pin.joined()) \(spec.name)"
+        let update = "docker service update --with-registry-auth \(spec.name)"
         switch self {
         case .notNeeded, .sent: return nil
         case .stored:
@@ -69,12 +65,5 @@ package enum RollbackLogin: Sendable {
         }
         guard self == .sent || registries[0] == registries[1] else { return command }
         return .updateService(id, version: version, spec: previous.asRollbackUpdate)
-    }
-}
-
-extension ClusterCommand {
-    /// Whether the command returns a service to an earlier spec.
-    package var startsRollback: Bool {
-        if case .rollbackService = self { true } else { spec?.marker?.kind == .rollback }
     }
 }
