@@ -164,7 +164,7 @@ extension ObservedCluster {
         let state: String
         let desired: String
         let lacksResources: Bool
-        let isPinned: Bool
+
         let spec: JSONValue
         let iteration: Int?
         let created: WallTime
@@ -180,7 +180,7 @@ extension ObservedCluster {
             desired = json[path: "DesiredState"].text ?? ""
             lacksResources =
                 json[path: "Status.Err"].text?.contains("insufficient resources") == true
-            isPinned = json[path: "Spec"].selectsNode
+
             spec = json[path: "Spec.ContainerSpec"]
             iteration = json[path: "JobIteration.Index"].int
             created = json[path: "CreatedAt"].time
@@ -204,11 +204,6 @@ extension JSONValue {
     /// The value at a path such as `Spec.Name`, or `null` if a key is missing.
     subscript(path path: String) -> JSONValue {
         path.split(separator: ".").reduce(self) { $0[String($1)] ?? .null }
-    }
-
-    /// Whether this task template has a constraint with `==`.
-    var selectsNode: Bool {
-        self[path: "Placement.Constraints"].elements.contains { $0.text?.contains("==") == true }
     }
 
     var int: Int? { integer.map { Int($0) } }

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Localization
 import Operations
 import POSIX
 import Stacks
@@ -121,6 +122,7 @@ struct OperationLoop<Work: ClusterOperation> {
                         removesOrphans: removesOrphans && index == 0,
                         pause: exitPause
                     )
+                    if let pin = commands[index].newPin { progress.warnOnce(pin.english) }
                     if commands[index].command.startsRollback {
                         outcome.warnings.forEach(progress.warnOnce)
                     }

@@ -109,7 +109,7 @@ struct VolumeRunner: Sendable {
             )
         }
         progress.warn(
-            "Set the constraint \"\(plan.constraint)\" in your stack file before you deploy \(name) again."
+            "Set the constraint \"\(plan.constraint)\" in your stack file before you deploy \(name) with docker."
         )
         return .done
     }

@@ -84,7 +84,7 @@ struct SuggestedFixTests {
         Problem(check: "unpinned-volume", cause: "\(create) --mount src=data,dst=/data plain:1.0"),
         Problem(
             check: "unpinned-volume",
-            cause: "\(create) --replicas 2 --mount src=data,dst=/data plain:1.0"
+            cause: "\(create) --replicas 2 --mount src=data,dst=/var/lib/mysql plain:1.0"
         ),
         Problem(
             check: "moving-tag",

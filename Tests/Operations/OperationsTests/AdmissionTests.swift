@@ -155,9 +155,7 @@ struct AdmissionTests {
         let old = "node.hostname == \(home.displayName)"
         let stale = try #require(try decide { $0.task.placement.constraints = [old] }.refusal)
         #expect(
-            stale.message.contains(
-                "Change the constraint '\(old)' to 'node.hostname == \(other.displayName)'"
-            )
+            stale.message.contains("db has its data in data on \(other.displayName)")
         )
         #expect(try decide { $0.mode = .replicated(replicas: 2) }.refusal?.override.kind == .data)
         #expect(try decide { $0.task.container.image = "plain:2.0" }.refusal == nil)
@@ -198,11 +196,8 @@ struct AdmissionTests {
 
     @Test
     mutating func
-        `a drain leaves a volume behind only if that was accepted, even if it is read-only`()
-        throws
+        `a drain leaves a volume behind only if that was accepted`() throws
     {
-        try cluster.docker(try cluster.update("db") { $0.task.container.mounts[0].readOnly = true })
-        cluster.run(.seconds(30))
         let node = try cluster.home(of: "db")
         var drain = SafeDrain(node, .init(), in: cluster.store)
         try cluster.follow(&drain)

@@ -43,7 +43,7 @@ struct DataLocationTests {
     }
 
     private mutating func deploy(replicas: UInt64) throws {
-        try cluster.skep(deployment(replicas: replicas).admitted()[0].command)
+        try cluster.skep(deployment(replicas: replicas).admitted()[0])
         try cluster.supervise()
     }
 
@@ -62,7 +62,9 @@ struct DataLocationTests {
 
     @Test mutating func `a stopped service returns to its bind mount`() throws {
         try docker { [home] in
-            $0.task.container.mounts = [Mount(kind: .bind, source: "/tmp", target: "/data")]
+            $0.task.container.mounts = [
+                Mount(kind: .bind, source: "/tmp", target: "/var/lib/mysql")
+            ]
             $0.task.placement.constraints = ["node.id == \(home.id)"]
         }
         try docker { $0.task.placement.constraints = [] }
@@ -78,7 +80,10 @@ struct DataLocationTests {
 
     @Test mutating func `the record shows the left data until the service returns to it`() throws {
         try deploy(replicas: 0)
-        try docker { $0.mode = .replicated(replicas: 1) }
+        try docker {
+            $0 = $0.withoutMarker
+            $0.mode = .replicated(replicas: 1)
+        }
         let empty = try cluster.home(of: "web")
         #expect(try left?.homes.map(\.id) == [home.id])
         for count in [0, 1] as [UInt64] {
@@ -139,20 +144,21 @@ struct DataLocationTests {
         )
     }
 
-    @Test func `each change that stops a task warns about the volume of a database's image`() throws
+    @Test func `each change that stops a task needs consent for the volume of a database's image`()
+        throws
     {
         let id = try cluster.service().id
         var inventory = NodeInventory(volumes: [], containers: [])
         inventory.anonymousMounts[id] = ["/var/lib/mysql"]
-        let warned = [ServiceRequest.Kind.restart, .image("plain:2.0"), .scale(0), .scale(2)].map {
+        let refused = [ServiceRequest.Kind.restart, .image("plain:2.0"), .scale(0), .scale(2)].map {
             kind in
             ServiceRequest(kind, of: id).plan(
                 in: cluster.snapshot,
                 inventories: [home.id: inventory]
             )
-            .warnings.contains { $0.message.contains("loses its data in /var/lib/mysql") }
+            .refusals.contains { $0.message.contains("loses its data in /var/lib/mysql") }
         }
-        #expect(warned == [true, true, true, false])
+        #expect(refused == [true, true, true, false])
     }
 
     @Test(arguments: [

@@ -64,7 +64,8 @@ struct MaintenanceTests {
             Dictionary(grouping: cluster.running(), by: \.slot).mapValues { $0.map(\.nodeID) }
                 == before
         )
-        #expect(try cluster.service().spec == spec && cluster.store.configs == [])
+        #expect(try cluster.service().userSpec == spec && cluster.service().spec.marker == nil)
+        #expect(cluster.store.configs == [])
     }
 
     @Test mutating func `the command does not run if a manager failed during the drain`() throws {

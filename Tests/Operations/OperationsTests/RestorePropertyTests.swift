@@ -40,7 +40,9 @@ struct RestorePropertyTests {
                 }.sorted()
             }
             #expect(nodes(in: target).count == nodes(in: source).count, "\(service.name)")
-            if !service.spec.namedVolumes.isEmpty {
+            if service.spec.task.container.mounts.contains(where: {
+                $0.isNamedVolume && !$0.readOnly
+            }) {
                 #expect(nodes(in: target) == nodes(in: source))
             }
         }
@@ -61,9 +63,13 @@ struct RestorePropertyTests {
                 $0.replacing($1.0, with: $1.1)
             }
         }
-        for service in store.services { try add("service \(service.name)", service.spec) }
+        for service in store.services { try add("service \(service.name)", service.userSpec) }
         for config in store.configs { try add("config \(config.name)", config.spec) }
-        for node in store.nodes { try add("node \(node.displayName)", node.spec) }
+        for node in store.nodes {
+            var spec = node.spec
+            spec.labels = spec.labels.withoutInternalLabels
+            try add("node \(node.displayName)", spec)
+        }
         for network in store.networks {
             var spec = network.spec
             spec.driver.options = spec.driver.options.filter { !$0.key.contains("vxlanid") }

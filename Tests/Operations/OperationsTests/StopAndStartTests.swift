@@ -29,7 +29,7 @@ struct StopAndStartTests {
     }
 
     private mutating func send(_ kind: ServiceRequest.Kind) throws {
-        for admitted in try plan(kind).admitted() { try cluster.skep(admitted.command) }
+        for admitted in try plan(kind).admitted() { try cluster.skep(admitted) }
     }
 
     private mutating func wait(for replicas: UInt64) throws {
@@ -68,14 +68,31 @@ struct StopAndStartTests {
         try wait(for: replicas)
 
         #expect(homes == before)
-        #expect(try cluster.service().spec.isSameSpec(as: spec))
+        #expect(try cluster.service().spec.pinned(by: nil).isSameSpec(as: spec))
+    }
+
+    @Test
+    mutating func `a scale through 0 returns each slot to its volume, even if docker interferes`()
+        throws
+    {
+        try createStore(replicas: 3)
+        let before = homes
+        try send(.scale(0))
+        try wait(for: 0)
+        try send(.scale(3))
+        cluster.run(.seconds(10))
+        try cluster.docker(cluster.update { $0.mode = .replicated(replicas: 3) })
+        cluster.run(.seconds(10))
+
+        try send(.start)
+        try wait(for: 3)
+        #expect(homes == before)
     }
 
     @Test mutating func `refuses a stop after which the slots could be mixed up`() throws {
         try createStore(replicas: 6)
         #expect(try plan(.stop).refusals.map(\.override.kind) == [.data])
-        #expect(try plan(.scale(0)).refusals.isEmpty)
-        #expect(try plan(.scale(0)).warnings.map(\.cause) == [.data])
+        #expect(try plan(.scale(0)).refusals.map(\.override.kind) == [.data])
     }
 
     @Test mutating func `counts a service as stopped when its container has exited`() throws {
@@ -87,7 +104,10 @@ struct StopAndStartTests {
         try send(.stop)
         let stop = cluster.now
         cluster.run(.seconds(1))
-        #expect(try plan(.scale(1)).warnings.map(\.cause).contains(.secondWriter))
+        #expect(
+            try cluster.store.exitingWriter(before: plan(.scale(1)).commands[0], now: cluster.now)
+                == "web"
+        )
 
         // This update deletes the task, although its container still runs.
         try cluster.docker(cluster.update { $0.labels["team"] = "a" })

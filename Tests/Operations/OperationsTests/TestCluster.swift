@@ -104,6 +104,29 @@ struct TestCluster {
 
     mutating func skep(_ command: ClusterCommand) throws { _ = try recorded(command).get() }
 
+    /// Sends a command after its preparations, as a session does.
+    mutating func skep(_ admitted: AdmittedCommand) throws { _ = try prepared(admitted).get() }
+
+    private mutating func prepared(_ admitted: AdmittedCommand) -> Result<
+        CommandOutcome, EngineError
+    > {
+        var written: [ServiceID] = []
+        func rebased(_ command: ClusterCommand) -> ClusterCommand {
+            guard let id = command.service, written.contains(id), let spec = command.spec else {
+                return command
+            }
+            return store.service(id)?.updating(to: spec) ?? command
+        }
+        for write in admitted.preparations {
+            if case .failure(let error) = recorded(rebased(write)) { return .failure(error) }
+            written += [write.service].compactMap(\.self)
+        }
+        while store.exitingWriter(before: admitted.command, now: now) != nil {
+            run(.milliseconds(500))
+        }
+        return recorded(rebased(admitted.command), isAutomatic: admitted.isAutomatic)
+    }
+
     mutating func recorded(
         _ command: ClusterCommand,
         isRollback: Bool = false,
@@ -173,7 +196,7 @@ struct TestCluster {
 
     mutating func step<Work>(_ runner: inout OperationRunner<Work>) {
         for admitted in runner.step(snapshot) {
-            runner.receive(recorded(admitted.command, isAutomatic: admitted.isAutomatic), now: now)
+            runner.receive(prepared(admitted), now: now)
         }
     }
 

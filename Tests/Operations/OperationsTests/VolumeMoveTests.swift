@@ -43,9 +43,11 @@ struct VolumeMoveTests {
 
     /// Runs a move until it has started the service, and then lets its lease expire.
     private mutating func killAtStart(_ move: inout VolumeMove) throws {
+        var runner = OperationRunner(move)
         for _ in 1...10 where try cluster.service("db").spec.mode.replicas == 0 {
-            for command in move.step(cluster.snapshot) { try cluster.skep(command) }
+            cluster.step(&runner)
         }
+        move = runner.operation
         cluster.run(.seconds(90))
         try #require(try cluster.home(of: "db").id == target.id)
     }
@@ -62,7 +64,7 @@ struct VolumeMoveTests {
         let service = try cluster.service("db")
         #expect(move.failure == nil && move.home == target.id)
         #expect(service.spec.task.placement == expected.task.placement)
-        #expect(service.spec.mode == expected.mode && service.spec.labels == expected.labels)
+        #expect(service.spec.mode == expected.mode && service.userSpec.labels == expected.labels)
         try cluster.docker(.rollbackService(service.id, version: service.meta.version))
         cluster.run(.seconds(30))
         #expect(try cluster.home(of: "db").id == target.id)
@@ -86,6 +88,7 @@ struct VolumeMoveTests {
         )
         var (other, restore) = (try TestCluster(), SwarmRestore(backup, .init()))
         try other.follow(&restore)
+        other.run(.seconds(30))
         #expect(restore.failure == nil)
         #expect(try other.home(of: "db").displayName == (isCopied ? target : source).displayName)
     }
@@ -114,7 +117,7 @@ struct VolumeMoveTests {
         let onSource = "node.id == \(source.id)"
         let update = try cluster.update("db") { $0.task.placement.constraints = [onSource] }
         let refusal = ChangePlan([update], by: Requester(.deployment), in: cluster.snapshot).refusal
-        #expect(refusal?.message.contains("has a stale copy of volume data") == true)
+        #expect(refusal?.override.description == "data:db")
     }
 
     @Test mutating func `an abort after a crash restores the spec on the source`() throws {
@@ -123,7 +126,7 @@ struct VolumeMoveTests {
         #expect(MarkerCleanup(cluster.store).isEmpty)
         var abort = VolumeMove(aborting: try cluster.service("db"), owner: .named("b"))
         try complete(&abort)
-        #expect(try cluster.service("db").spec == spec && record == nil)
+        #expect(try cluster.service("db").spec.pinned(by: nil) == spec && record == nil)
         #expect(try cluster.home(of: "db").id == source.id)
     }
 
@@ -206,7 +209,10 @@ struct VolumeMoveTests {
         }
         try complete(&move)
         #expect(move.failure?.contains("insufficient resources") == true)
-        #expect(try cluster.service("db").spec == spec && cluster.home(of: "db").id == home.id)
+        #expect(
+            try cluster.service("db").spec.pinned(by: nil) == spec
+                && cluster.home(of: "db").id == home.id
+        )
         #expect(record?.home?.id == home.id && record?.stale.map(\.id) == [other.id])
     }
 
@@ -284,7 +290,7 @@ struct VolumeMoveTests {
         let (spec, host) = (try cluster.service("db").spec, try cluster.home(of: "db"))
         try complete(&move)
         #expect(move.failure == "db has left \(source.displayName) for \(host.displayName)")
-        #expect(try cluster.service("db").spec == spec && record == nil)
+        #expect(try cluster.service("db").spec.pinned(by: nil) == spec && record == nil)
     }
 
     @Test mutating func `a move names the node on which an update has left the data`() throws {

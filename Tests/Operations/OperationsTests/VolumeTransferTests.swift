@@ -46,7 +46,7 @@ struct VolumeTransferTests {
 
     private func expectOriginalState() throws {
         #expect(try cluster.home(of: "web").id == home.id)
-        #expect(try cluster.service().spec == original)
+        #expect(try cluster.service().spec.pinned(by: nil) == original)
         #expect(VolumeRecord.all(in: cluster.store).isEmpty)
     }
 

@@ -76,8 +76,10 @@ struct WriteEffectTests {
         }
         cluster.run(.seconds(10))
 
+        let service = try cluster.service()
         let effect = WriteEffect(
-            resending: try cluster.service(),
+            of: service,
+            sending: service.spec,
             in: cluster.store,
             now: cluster.now
         )
@@ -105,7 +107,6 @@ struct WriteEffectTests {
                 == (isRefused ? [.release] : [])
         )
         let deployment = ChangePlan([rotation], by: Requester(.deployment), in: cluster.snapshot)
-        #expect(deployment.refusals.isEmpty)
-        #expect(deployment.warnings.map(\.cause) == (isRefused ? [.release] : []))
+        #expect(deployment.refusals.map(\.override.kind) == (isRefused ? [.release] : []))
     }
 }

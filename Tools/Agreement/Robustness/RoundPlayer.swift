@@ -32,10 +32,10 @@ final class RoundPlayer {
 
     func play(_ round: ScenarioRound) throws {
         try begin(round)
-        for step in round.first.prepare(&setting) { try runner.run(pinning(step)) }
+        for step in round.first.prepare(&setting) { try runner.run(step) }
         aim(keepingNode: true)
         let overlap = round.overlap
-        let step = pinning(round.first.step(&setting), races: overlap == .race)
+        let step = round.first.step(&setting)
         if overlap == .race, let second = round.second {
             var later = setting
             runner.racerWarnings = try runner.warnings(of: second.step(&later))
@@ -87,7 +87,7 @@ final class RoundPlayer {
             return nil
         }
         aim(keepingNode: round.first.operation != "move")
-        let step = pinning(action.step(&setting), races: first?.wasSuspended == false)
+        let step = action.step(&setting)
         if let pair = round.pair { pairs.insert(pair) }
         guard let first else { return try runner.run(step) }
         let second = try runner.start(step, alongside: first.wasSuspended ? nil : first)
@@ -177,7 +177,6 @@ final class RoundPlayer {
         if isMoved, let node = cluster.location(of: .cache) {
             setting.file["CACHE_NODES"] = "== \(node)"
         }
-        judge.setPin(.absent, of: ShopService.databases)
     }
 
     /// Chooses the nodes for the next action.
@@ -201,17 +200,6 @@ final class RoundPlayer {
         setting.spare = testbed.cluster.nodes.last {
             $0 != entry && $0 != setting.node && data?.usedNodes.contains($0) != true
         }
-    }
-
-    private func pinning(_ step: ShellStep, races: Bool = false) -> ShellStep {
-        if step.has(.pinsData) {
-            let isMove = step.goals[.location(setting.subject)] != nil
-            judge.setPin(
-                isMove && races ? .requested : .present,
-                of: isMove ? [setting.subject] : setting.residents
-            )
-        }
-        return step
     }
 
     /// Whether the next round can use this cluster.

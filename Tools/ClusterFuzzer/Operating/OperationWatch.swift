@@ -352,9 +352,13 @@ struct OperationWatch {
 
 extension Service {
     var image: String { spec.task.container.image }
-    var hasMarkerLabel: Bool { spec.labels.keys.contains { $0.hasPrefix("skep.") } }
+    var hasMarkerLabel: Bool {
+        spec.labels.keys.contains { $0.hasPrefix("skep.") && $0 != "skep.pin" }
+    }
 }
 
 extension Node {
-    fileprivate var hasMarkerLabel: Bool { spec.labels.keys.contains { $0.hasPrefix("skep.") } }
+    fileprivate var hasMarkerLabel: Bool {
+        spec.labels.keys.contains { $0.hasPrefix("skep.") && !$0.hasPrefix("skep.nodes.") }
+    }
 }

@@ -41,19 +41,12 @@ struct SequenceStep: Sendable {
     /// The name that a violation blames.
     let name: String
     let words: [String]
-    /// The command that prints the same warnings as JSON, if the step acts like docker and so may only warn.
-    let preview: [String]?
 
-    init(_ name: String, _ line: String, preview: String? = nil) {
-        self.init(
-            name,
-            words: Self.words(line),
-            preview: preview.map { Self.words($0 + " --format json") }
-        )
-    }
+    init(_ name: String, _ line: String) { self.init(name, words: Self.words(line)) }
 
-    init(_ name: String, words: [String], preview: [String]? = nil) {
-        (self.name, self.words, self.preview) = (name, words, preview)
+    init(_ name: String, words: [String]) {
+        self.name = name
+        self.words = words
     }
 
     private static func words(_ line: String) -> [String] {

@@ -11,8 +11,8 @@ import SwarmStore
 
 // The checks of the idle cluster after a sequence. Each of them works on its own copy.
 extension SequencePlayer {
-    /// The check of `status --checks` that warns of a task with a constraint that its service has lost.
-    private static let tomorrowWarning = "leftover-constraint"
+    /// The check of `status --checks` that warns that docker removes the pin.
+    private static let tomorrowWarning = "pin-not-in-file"
 
     private static let restTime = Duration.seconds(120)
     /// A task that has run for this long is healthy, whatever happened before it.
@@ -36,7 +36,7 @@ extension SequencePlayer {
             }
             return copy
         }
-        let idle = try await check(self) { try await $0.pass(Self.restTime) }
+        let idle = try await check(self) { try $0.pass(Self.restTime) }
         guard found.isEmpty, !idle.hasLostData else { return found }
         let findings = await idle.findings()
         _ = try await check(idle) { try $0.checkStatus(findings) }
@@ -168,7 +168,7 @@ extension SequencePlayer {
             _ = try await run(SequenceStep("fix", words: call.arguments))
             shell.respond(ShellRun.Outcome())
         }
-        try await pass(Self.restTime)
+        try pass(Self.restTime)
         CheckTally.count(.harmfulFix)
         for service in before.services where before.works(service, for: Self.steadyTime) {
             let isReverted = service.name == finding.name && swarm.tags[service.name] != service.tag

@@ -75,7 +75,7 @@ struct SequencePlayer: Sendable {
         if action == .move, result.code == 0 {
             constraints = swarm.main?.spec.task.placement.constraints ?? []
         }
-        try await checkData()
+        try checkData()
         if hasLostData { return true }
         do {
             if !step.isDocker { try checkExit(of: action, step, result, since: before) }
@@ -87,7 +87,7 @@ struct SequencePlayer: Sendable {
 
         // A script continues as soon as a wait has succeeded.
         let hasWaited = step.waits || [.rotate, .backup, .move, .quickStop].contains(action)
-        try await pass(hasWaited && result.code == 0 ? .zero : Self.pause)
+        try pass(hasWaited && result.code == 0 ? .zero : Self.pause)
         noteVerdictsOfSwarm(on: action, since: before)
         if !action.changesRelease { try checkSideEffects(by: action, since: before) }
         return true
@@ -102,7 +102,7 @@ struct SequencePlayer: Sendable {
             result = await InProcessCommand.run(step.words, on: &swarm, engines: engines)
         }
         if swarm.writeCount != before.writeCount {
-            cause = SequenceCause(step: step, before: before, output: result.output)
+            cause = SequenceCause(step: step)
         }
         trace.append("$ " + step.words.joined(separator: " "))
         trace += (result.output + ["exit code \(result.code) after \(swarm.now - before.now)"]).map
@@ -111,7 +111,7 @@ struct SequencePlayer: Sendable {
         return result
     }
 
-    mutating func pass(_ time: Duration) async throws {
+    mutating func pass(_ time: Duration) throws {
         swarm.run(time)
         // A canary that waits for its promotion has not passed its gate, however many tasks it has (G3).
         let good = swarm.services.filter {
@@ -125,7 +125,7 @@ struct SequencePlayer: Sendable {
             return "\(service.name):\(service.tag) [\(tasks.sorted().joined(separator: " "))]"
         }
         trace.append("# after \(time): \(states.joined(separator: ", "))")
-        try await checkData()
+        try checkData()
     }
 
     private mutating func noteVerdictsOfSwarm(
@@ -145,9 +145,9 @@ struct SequencePlayer: Sendable {
 
     // MARK: - Data
 
-    private mutating func checkData() async throws {
+    private mutating func checkData() throws {
         guard !hasLostData, let (check, detail) = swarm.writers?.harm, let cause else { return }
-        guard let excuse = await cause.excuse(for: check, in: swarm, engines: engines) else {
+        guard let excuse = cause.excuse(in: swarm) else {
             throw violation(check, by: cause.step.name, detail)
         }
         CheckTally.excuse(check, excuse)
@@ -178,9 +178,7 @@ struct SequencePlayer: Sendable {
         let tag = action.crashes ? "crash" : newTag
         let image = "\(stack.repository):\(tag)"
         let node = usedWorker?.displayName ?? stack.home
-        func skep(_ line: String, preview: String? = nil) -> SequenceStep {
-            SequenceStep(name, "skep " + line, preview: preview.map { "skep " + $0 })
-        }
+        func skep(_ line: String) -> SequenceStep { SequenceStep(name, "skep " + line) }
         switch action {
         case .release, .crash: return skep("set image \(main)=\(image) --wait")
         case .restart: return skep("restart \(main) --wait")
@@ -188,11 +186,11 @@ struct SequencePlayer: Sendable {
         case .promote: return skep("rollout promote \(main) --full")
         case .deploy, .deployCrash:
             let file = try write(stack.file(main: tag, other: newTag, constraints: constraints))
-            return skep("deploy -c \(file) shop --wait", preview: "plan -c \(file) shop")
+            return skep("deploy -c \(file) shop --wait")
         case .rotate: return SequenceStep(name, ":rotate key \(try write("new"))")
         case .scaleUp, .scaleToZero:
             let count = action == .scaleToZero ? 0 : stack.replicas + (stack.hasData ? 0 : 1)
-            return skep("scale \(main)=\(count) --wait", preview: "what-if scale \(main) \(count)")
+            return skep("scale \(main)=\(count) --wait")
         case .stop, .start: return skep("stack \(name) shop --wait")
         case .quickStop: return skep("stack stop shop")
         case .undo: return skep("rollout undo \(main) --wait")
@@ -200,7 +198,8 @@ struct SequencePlayer: Sendable {
         case .undoStack: return skep("rollout undo shop --wait")
         case .backup: return skep("volume backup shop_data -o \(directory)/backup.tar")
         case .move: return skep("volume move shop_data --to node3 --yes")
-        case .drain: return skep("drain \(node)", preview: "drain \(node) --dry-run")
+        case .drain: return skep("drain \(node)")
+
         case .safeDrain: return skep("drain \(node) --safe")
         case .acceptedDrain: return skep("drain \(node) --safe --accept data")
         case .dockerRelease, .dockerCrash:

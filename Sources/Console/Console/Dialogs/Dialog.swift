@@ -300,7 +300,9 @@ struct Dialog: Sendable {
     mutating func moveLessonFocus(by step: Int) {
         var order = (hasField ? [.field] : []) + lessonButtons
         if case .allAtOnce? = contents.alternative { order.removeAll { $0 == .alternative } }
-        moveFocus(from: focus, by: step, in: order)
+        // Lesson files count the presses from the main button of a drain.
+        let isDrain = !hasMoved && contents.alternative?.isSafer == true
+        moveFocus(from: isDrain ? .accept : focus, by: step, in: order)
     }
 
     private mutating func moveFocus(from start: Focus, by step: Int, in order: [Focus]) {

@@ -19,7 +19,9 @@ extension DialogBuilder {
         }
         for refusal in plan.refusals {
             contents.needsAcceptance = true
-            contents.warn(refusal.reason, isWorst: refusal == plan.refusals.first)
+            if !contents.dangers.contains([DialogContent.warning(refusal.reason)]) {
+                contents.warn(refusal.reason, isWorst: refusal == plan.refusals.first)
+            }
             let isOffered = refusal.risk.cause == .data && !contents.offers.isEmpty
             if !isOffered, !contents.suggestions.contains(refusal.remedy) {
                 contents.suggestions.append(refusal.remedy)

@@ -31,10 +31,7 @@ struct RestoredPlacement {
         let ids = slots ?? plan.backup.volumeNodes?[saved.name] ?? []
         let sources = ids.compactMap { id in plan.backup.nodes.first { $0.id == id } }
         let homes = moved.map { [$0] } ?? sources.compactMap(plan.counterpart)
-        guard
-            location.staysWithData
-                || !sources.isEmpty && saved.onlyReadsVolumes && Set(ids).count == 1
-        else { return }
+        guard location.staysWithData || !sources.isEmpty && !saved.isReverseProxy else { return }
 
         let allowed = Set(Self.labeledNodes(plan).filter(saved.allows).map(\.id))
         let names = moved?.displayName ?? Amount.list(sources.map(\.hostname).uniqued())

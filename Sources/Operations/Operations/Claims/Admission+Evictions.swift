@@ -81,6 +81,12 @@ extension Admission {
         let location = location(of: service)
         if let discard = location.discardHazard { return discard }
         let data = location.endangeredData(on: node.id)
+        let waitsForNode =
+            !all.isEmpty && service.spec.pin == nil && service.isBound(to: node.id, in: store)
+        let text: LocalizedText =
+            waitsForNode
+            ? "\(service.name) keeps its data on \(node.displayName), so it will be down until the node returns."
+            : "\(service.name) would leave its data in \(Amount.list(data)) behind on \(node.displayName)."
         var choices = [location.volumeMove(from: node.id)].compactMap(\.self).map(\.text)
         if !all.isEmpty {
             let options = all.map { " --stop-in-place " + QuotedCommand.quoted($0.name) }
@@ -93,11 +99,7 @@ extension Admission {
             case 1: "To keep the data, run \(choices[0])."
             default: "To keep the data, run \(choices[0]), or first run \(choices[1])."
             }
-        return Hazard(
-            .data,
-            "\(service.name) has its data in \(Amount.list(data)) on \(node.displayName), and this change evicts it.",
-            unless: remedy
-        )
+        return Hazard(.data, text, unless: remedy)
     }
 
     private func stopInPlace(_ service: Service, on node: Node, _ decision: inout Decision)

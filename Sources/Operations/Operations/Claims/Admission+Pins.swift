@@ -32,7 +32,12 @@ extension Admission {
         guard let pin else { return }
         decision.preparations += pin.labeling(in: store)
         let effect = WriteEffect(of: service, sending: spec, in: store, now: now)
+        // The pin of a service without data ends with its maintenance.
+        guard spec.marker?.kind != .maintenance || location(of: service).staysWithData else {
+            return
+        }
         if pin.constraint != current?.constraint {
+            decision.isPinNew = true
             decision.pin = pin.note(for: service.name, isNew: true)
         } else if effect.replacesTasks || effect.startsService {
             decision.pin = pin.note(for: service.name, isNew: false)
@@ -60,14 +65,7 @@ extension Admission {
         let location = location(of: service, mounting: spec)
         // The spec of an earlier release lacks a label that the user has added since.
         let isDisposable = requester.rollsBack && service.spec.hasDisposableData
-        guard isHeld || location.staysWithData && !isDisposable else {
-            if current != nil, effect.addedSlots > 0, !location.localData.isEmpty {
-                let text: LocalizedText =
-                    "\(service.name) loses its pin, because it has several replicas. Each node has its own copy of \(Amount.list(location.localData))."
-                decision.warn(.data, text, of: service)
-            }
-            return nil
-        }
+        guard isHeld || location.staysWithData && !isDisposable else { return nil }
         guard isHeld || effect.affectsTasks || (current ?? spec.pin) != nil else { return nil }
 
         let choice = PinChoice(for: effect, location, removed: requester.removed)
@@ -78,6 +76,15 @@ extension Admission {
             return placement.pinning([spec.withoutMarker])[0].pin
         }
         if choice.isLocationUnknown, requester.isPlanned { return planned }
+        if effect.addedSlots > 0, !effect.startsService, choice.pin?.isOnOneNode != true,
+            !location.isDatabase, !spec.hasVolumePerSlot, service.spec.mode.replicas == 1
+        {
+            decision.warn(
+                .data,
+                "\(service.name): a replica on another node gets its own empty \(Amount.list(location.localData)).",
+                of: service
+            )
+        }
         guard let hazard = choice.hazard else { return choice.pin }
         // A rollback is urgent, and its release is known to start.
         if choice.needsStopFirst, spec.marker?.kind == .rollback {
@@ -87,6 +94,8 @@ extension Admission {
             }
             return choice.pin
         }
+        // A drain moves a service with data only if the user has accepted that.
+        if spec.marker?.kind.isMove == true { return choice.acceptedPin }
         // A supervisor only does what Swarm would have done, and a plan has judged a new service.
         if requester.operation == .rollout { return choice.pin }
         if requester.isPlanned, store.service(service.id) == nil { return planned }
@@ -124,12 +133,13 @@ extension Admission {
                 decision.preparations.append(service.updating(to: spec))
             }
         } else if service.spec.pin == nil, spec.pin != nil, spec != pinned, !requester.rollsBack,
-            effect.addedSlots >= 0 || effect.stopsService, service.canBePinnedAlone(in: store)
+            effect.addedSlots >= 0 || effect.stopsService, spec.marker?.kind.isMove != true,
+            service.canBePinnedAlone(in: store)
         {
             // A rollback by Swarm or docker restores the previous spec, which then has the pin too.
             decision.preparations.append(service.updating(to: pinned))
         }
-        if effect.outlastsSwarmsWait, service.spec.mode.replicas == 1, !decision.leavesData {
+        if effect.stopsFirst, !decision.leavesData {
             decision.preparations.append(service.updating(to: service.stopped(pinned)))
             // Swarm's own rollback would restore the stopped service.
             if spec.marker == nil, spec.update?.failureAction == .rollback {
@@ -188,6 +198,7 @@ extension Admission.Decision {
     mutating func add(_ pin: DataPin, to service: Service, in store: Store) {
         preparations +=
             pin.labeling(in: store) + [service.updating(to: service.spec.pinned(by: pin))]
+        isPinNew = true
         self.pin = pin.note(for: service.name, isNew: true)
     }
 }

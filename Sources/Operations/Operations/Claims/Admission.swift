@@ -29,6 +29,7 @@ struct Admission: Sendable {
         /// The writes that must precede the command.
         var preparations: [ClusterCommand] = []
         var pin: LocalizedText?
+        var isPinNew = false
         var warnings: [Risk] = []
         var effect: WriteEffect?
         /// Whether the user has accepted that the service leaves its data.

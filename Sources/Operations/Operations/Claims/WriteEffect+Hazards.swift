@@ -43,9 +43,14 @@ extension WriteEffect {
         )
     }
 
-    /// skep stops a single replica first, which would take several replicas down together.
     private var slowStop: Hazard? {
-        guard service.spec.mode.replicas != 1, outlastsSwarmsWait else { return nil }
+        guard outlastsSwarmsWait else { return nil }
+        if stopsFirst {
+            return Hazard(
+                .downtime,
+                "\(service.name) can take over a minute to stop, so skep scales it to 0 and waits first. After an interruption, start it with skep scale \(service.name)=1."
+            )
+        }
         return Hazard(
             .secondWriter,
             "\(service.name) can take over a minute to stop, and Swarm then starts a second task on the same data.",
@@ -68,13 +73,17 @@ extension WriteEffect {
         let remedy: LocalizedText
         if stopsService {
             remedy = "If a node with its data is drained or down, make it available first."
-        } else if startsService || service.isPartlyStarted || spec.mode.replicas == 0 {
-            if spec.mode.replicas == 0 { return [] }
-            let count = location.nodes?.count ?? 0
-            remedy =
-                start == nil
-                ? "Create it with 0 replicas if it is new, make the nodes with its data available, and run skep scale \(service.name)=\(count)."
-                : "Start it with skep scale \(service.name)=\(count) first."
+        } else if spec.mode.replicas == 0 {
+            return []
+        } else if startsService || service.isPartlyStarted {
+            let scale = "skep scale \(service.name)=\(start?.count ?? 0)"
+            if start == nil {
+                remedy = "If a node with its data is drained or down, make it available first."
+            } else if store.service(service.id) == nil {
+                remedy = "Create it with 0 replicas, and then run \(scale)."
+            } else {
+                remedy = "Start it with \(scale) first."
+            }
         } else if replacesTasks, spec.update?.parallelism ?? 1 != 1 {
             remedy = "Set the parallelism of its update to 1."
         } else if freesSeveralNodes {

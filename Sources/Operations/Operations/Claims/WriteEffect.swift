@@ -70,12 +70,17 @@ package struct WriteEffect: Sendable {
             let grace = task.spec.value.container.stopGracePeriod ?? .zero
             return task.isServing && grace > Admission.oldTaskTimeout
         }
-        guard isSlow, !spec.allowsSecondWriter, !spec.isPausedByOperator,
+        guard isSlow, !spec.allowsSecondWriter, spec.marker?.kind != .pause,
             spec.marker?.kind.isUpdate != false
         else { return false }
         let location = DataLocation(of: service, mounting: spec, in: store, now: now)
         let writes = location.mounts.protected.contains { $0.isWritable && $0.storage != .portable }
         return writes && (location.staysWithData || spec.mode.replicas == 1)
+    }
+
+    /// Whether skep prevents that by stopping the service first, which suits only one replica and one step.
+    var stopsFirst: Bool {
+        service.spec.mode.replicas == 1 && spec.canary == nil && outlastsSwarmsWait
     }
 
     /// The nodes on which a new task can start.

@@ -48,6 +48,13 @@ struct StepSender: Sendable {
         where open[index].isResponseLost && isApplied(open[index], in: store) {
             accepted.append(open.remove(at: index).step)
         }
+        // A new service can take over the volume of a removed one, whose container it must then wait for.
+        let isRemoving = invisible.contains { command in
+            if case .removeService = command { !command.isVisible(in: store) } else { false }
+        }
+        if open.isEmpty, isRemoving, queue.first?.step.isIndependent(in: store) == true {
+            return []
+        }
         if open.isEmpty {
             let independent = queue.prefix(limit).prefix { $0.step.isIndependent(in: store) }
             open = Array(queue.prefix(max(1, independent.count)))

@@ -13,6 +13,9 @@ package struct AdmittedCommand: Hashable, Sendable {
     /// The writes that must precede the command, each with the version that its object has now.
     package let preparations: [ClusterCommand]
 
+    /// Explains the pin that the command adds.
+    package fileprivate(set) var newPin: LocalizedText?
+
     /// The writes for a forecast, which can write each version of a service only once.
     package var simulatedWrites: [ClusterCommand] {
         preparations.uniqued().filter { $0.service == nil || $0.service != command.service } + [
@@ -112,13 +115,13 @@ package struct ChangePlan: Sendable {
     private mutating func add(_ command: ClusterCommand, _ admission: Admission) {
         do {
             let decision = try admission.decide(command)
-            steps.append(
-                AdmittedCommand(
-                    decision.command,
-                    after: decision.preparations,
-                    isAutomatic: draft.isAutomatic
-                )
+            var step = AdmittedCommand(
+                decision.command,
+                after: decision.preparations,
+                isAutomatic: draft.isAutomatic
             )
+            if decision.isPinNew { step.newPin = decision.pin }
+            steps.append(step)
             if let effect = decision.effect { effects.append(effect) }
             let gainsPin =
                 decision.command.spec?.pin != nil

@@ -61,7 +61,11 @@ extension DataLocation {
         if Workload(of: spec, in: store, now: now).exits { return !sharers.isEmpty }
         if isDatabase || spec.hasVolumePerSlot { return true }
         if spec.isReverseProxy, !spec.onlyReadsVolumes { return false }
-        return hasOneReplica || spec.onlyReadsVolumes && usedNodes.count <= 1
+        // A scale-up extends the pin, so that the first replica keeps its data.
+        if service.spec.pin != nil || hasOneReplica || service.userSpec.mode.replicas == 1 {
+            return true
+        }
+        return spec.onlyReadsVolumes && usedNodes.count <= 1
     }
 
     /// The data for which evicting a task from a node needs the user's consent.

@@ -169,8 +169,19 @@ struct PinChoice {
     /// Finds nodes for the replicas that a scale adds.
     private mutating func add(_ count: Int, to homes: [Node]) {
         let isOneCopy = Set(homes.map(\.id)).count == 1 && !spec.hasVolumePerSlot
-        if isOneCopy, spec.onlyReadsVolumes || spec.allowsSecondWriter || !location.isDatabase {
+        let sharesCopy =
+            location.isDatabase
+            ? spec.allowsSecondWriter
+            : spec.onlyReadsVolumes || spec.labels[DataUse.overlapLabel] == "allow"
+        if isOneCopy, sharesCopy {
             if !hasRoom(for: count, on: homes) { pin = nil }
+            return
+        }
+        // If every node gets a replica, one of them has the data.
+        if !location.isDatabase, !spec.hasVolumePerSlot,
+            spareNodes(count + 1, besides: homes).count <= count
+        {
+            pin = nil
             return
         }
         let spare = spareNodes(count, besides: homes)

@@ -54,7 +54,10 @@ extension Store {
         guard service.spec.mode.replicas == 0 else { return false }
         // Swarm marks the tasks a moment after the update.
         if tasks(of: service.id).contains(where: mayRun) { return true }
-        guard service.previousSpec?.mode.replicas == 0, service.spec.task.writesData else {
+        // A volume move waits for the exit before its second update.
+        guard let previous = service.previousSpec, previous.mode.replicas == 0,
+            previous.marker?.kind != .volume, service.spec.task.writesData
+        else {
             return false
         }
         let record = service.stoppedCount == nil ? nil : DataRecord(of: service.name, in: self)

@@ -10,17 +10,15 @@ import SwarmStore
 extension StackSteps {
     var now: Moment { request.facts.now ?? store.now }
 
-    private var requester: Requester {
+    func changePlan(
+        _ command: ClusterCommand? = nil,
+        using resources: [ClaimedResource] = [],
+        after removed: [ServiceID] = []
+    ) -> ChangePlan {
         var requester = Requester(.deployment, accepting: request.rollout.accepted)
         requester.inventories = request.inventories
-        requester.removed = prunesAtOnce ? prunable.map(\.id) : []
-        return requester
-    }
-
-    func changePlan(_ command: ClusterCommand? = nil, using resources: [ClaimedResource] = [])
-        -> ChangePlan
-    {
-        ChangePlan(
+        requester.removed = removed
+        return ChangePlan(
             command.map { [$0] } ?? [],
             using: resources,
             by: requester,
@@ -43,11 +41,15 @@ extension StackSteps {
     }
 
     /// Applies the admission decision to a step.
-    func admitted(_ step: Step) -> Step {
+    func admitted(_ step: Step, after removed: [ServiceID] = []) -> Step {
         var step = step
         // During a volume move, even the constraints of an unchanged service are about to become wrong.
         let unchanged = step.item.change == .unchanged ? store.service(named: step.item.name) : nil
-        let plan = changePlan(step.command, using: unchanged.map { [.service($0.id)] } ?? [])
+        let plan = changePlan(
+            step.command,
+            using: unchanged.map { [.service($0.id)] } ?? [],
+            after: removed
+        )
         step.command = plan.commands.first
         step.pin =
             plan.pins.first ?? unchanged.flatMap { $0.spec.pin?.note(for: $0.name, isNew: false) }

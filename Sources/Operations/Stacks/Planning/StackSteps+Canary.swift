@@ -189,10 +189,12 @@ extension StackSteps {
     }
 
     /// Whether `--prune` applies now, instead of after a canary, because an abort cannot undo it.
-    var prunesAtOnce: Bool {
+    var prunesAtOnce: Bool { prunes(before: services(resolver: nil)) }
+
+    func prunes(before steps: @autoclosure () -> [Step]) -> Bool {
         guard options.prune, !request.rollout.isStaged, !prunable.isEmpty
         else { return options.prune }
-        return !hasCanary(after: services(resolver: nil))
+        return !hasCanary(after: steps())
     }
 
     private func hasCanary(after steps: [Step]) -> Bool {

@@ -36,10 +36,9 @@ extension StackSteps {
             store.put(Service(id: id, spec: spec))
             return step
         }
-        return placingNewServices(
-            startingCanaries(keepingReleasesHeld(steps)).map(admitted),
-            planned: store
-        )
+        let held = startingCanaries(keepingReleasesHeld(steps))
+        let removed = prunes(before: held) ? prunable.map(\.id) : []
+        return placingNewServices(held.map { admitted($0, after: removed) }, planned: store)
     }
 
     /// Returns the desired specs, with references to replaced configs and secrets updated.

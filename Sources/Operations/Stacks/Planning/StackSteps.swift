@@ -192,7 +192,7 @@ struct StackSteps {
                 ),
                 command: isPruned ? .removeService(service.id) : nil
             )
-        }.map(admitted)
+        }.map { admitted($0) }
         return steps(.network, mine.networks.map(\.name), objects.networks.map(\.name))
             + steps(.secret, mine.secrets.map(\.name), versions(objects.secrets.map(\.name)))
             + steps(.config, mine.ownConfigs.map(\.name), versions(objects.configs.map(\.name)))

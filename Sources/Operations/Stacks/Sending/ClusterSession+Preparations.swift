@@ -3,7 +3,6 @@ import ClusterSession
 import Operations
 import SwarmModel
 import SwarmStore
-import UncheckedWrites
 
 /// Shows a status and waits for a moment, or returns `false` to end the wait for a container.
 package typealias ExitPause = @Sendable (_ status: String) async -> Bool
@@ -26,9 +25,7 @@ extension ClusterSession {
         }
         for planned in admitted.preparations {
             let write = rebased(planned)
-            _ = try await recordingReleases(around: write, removesOrphans: false) {
-                () async throws(EngineError) in try await perform(write)
-            }
+            try await sendPreparation(write)
             guard case .updateService(let id, let version, let spec) = write else { continue }
             written[id] = try await service(id, having: spec, after: version)
         }
@@ -41,7 +38,7 @@ extension ClusterSession {
                 throw EngineError(
                     status: 400,
                     message:
-                        "stopped waiting for \(name) to exit, so the change was not sent. Run the same command again."
+                        "stopped waiting for \(name) to exit, so the change was not sent"
                 )
             }
         }

@@ -44,6 +44,13 @@ extension ClusterSession {
         return outcome
     }
 
+    func sendPreparation(_ write: ClusterCommand) async throws(EngineError) {
+        _ = try await recordingReleases(around: write, removesOrphans: false) {
+            () async throws(EngineError) in
+            try await perform(write)
+        }
+    }
+
     /// Resolves the image of an update first, so that its release is recorded as it is sent.
     private func withDigest(_ command: ClusterCommand, _ options: RequestOptions) async -> (
         command: ClusterCommand, options: RequestOptions
@@ -114,7 +121,7 @@ extension ClusterSession {
     /// obsolete records afterward.
     ///
     /// The change is sent even if the record cannot be written, because it may be urgent.
-    func recordingReleases(
+    private func recordingReleases(
         around command: ClusterCommand,
         isRollback: Bool = false,
         isAutomatic: Bool = false,

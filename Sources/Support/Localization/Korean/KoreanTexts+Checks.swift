@@ -224,11 +224,5 @@ extension KoreanTexts {
             skep이 이 문제의 해결 명령을 보낼 수 없습니다
         Swarm has not allocated network %@
             스웜이 네트워크 %@을(를) 할당하지 못했습니다
-        a task keeps a constraint that its service has lost, so a deployment with new credentials restarts it on any node
-            서비스에서 제거된 제약 조건이 태스크에 남아 있어, 새 자격 증명으로 배포하면 아무 노드에서나 재시작됩니다
-        Services with data that the next registry credentials restart
-            다음 레지스트리 자격 증명으로 재시작되는, 데이터가 있는 서비스
-        %@: its tasks keep skep's temporary constraints, so the next deployment with new registry credentials restarts them.
-            %@: 태스크에 skep의 임시 제약 조건이 남아 있어, 새 레지스트리 자격 증명으로 다음에 배포하면 재시작됩니다.
         """#
 }

@@ -198,16 +198,12 @@ extension KoreanTexts {
             업데이트하면 데이터가 사라지므로 먼저 데이터베이스 도구로 저장한 뒤, 해당 경로에 이름 있는 볼륨을 마운트하세요
         Continue
             계속
-        Afterward, docker service rollback keeps the new release. Use skep rollback %@, or add the constraint '%@', which makes this pin unnecessary.
-            이후 docker service rollback은 새 릴리스를 유지합니다. skep rollback %@ 명령을 사용하거나, 이 고정이 필요 없도록 '%@' 제약 조건을 추가하세요.
         %@ loses its data in %@, because a new task gets an empty anonymous volume. Dump the database first, and mount a named volume there.
             %@: 새 태스크는 빈 익명 볼륨을 받으므로 %@의 데이터를 잃습니다. 먼저 데이터베이스를 덤프하고 그 경로에 이름 있는 볼륨을 마운트하세요.
         is back on %@, and volume %@ on %@ has the writes from in between
             %@ 노드로 돌아왔으며, 그사이에 쓴 데이터는 볼륨 %@(%@)에 있습니다
         %@ These nodes have a copy: %@.
             %@ 사본이 있는 노드: %@.
-        %@: Swarm can give a slot the node of another slot, where its volume is empty. Check skep status afterward.
-            %@: 스웜이 슬롯을 볼륨이 비어 있는 다른 슬롯의 노드에 배치할 수 있습니다. 이후 skep status를 확인하세요.
         needed to finish the restore of %@
             %@ 복원을 마치는 데 필요
         To remove this copy, first choose another one with the service label skep.data=NODE.

@@ -180,8 +180,6 @@ extension KoreanTexts {
             이전 정상 배포가 없습니다. skep rollout history %@ 명령을 실행한 뒤 --to로 선택하세요.
         partly stopped (%@)
             일부 중지됨(%@)
-        Nothing was stopped.
-            아무것도 중지하지 않았습니다.
         scale a stack to 0 and back, remove it, or write it as a Compose file
             스택을 0으로 줄이거나 되돌리기, 제거하기, Compose 파일로 쓰기
         usage: stack stop|start|rm|export NAME [DIR]

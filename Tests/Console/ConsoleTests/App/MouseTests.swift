@@ -95,7 +95,7 @@ struct MouseTests {
 
     @Test func `a dialog's alternative action has its own button`() throws {
         var driver = driver("nodes")
-        driver.type("jjjr")
+        driver.type("jjjjr")
         let alternative = try #require(driver.dialog?.contents.alternative)
         let safe = "[ \(alternative.verb.english) ]"
         try click(safe, &driver)

@@ -345,9 +345,35 @@ struct FindingCase: CustomTestStringConvertible, Sendable {
             }
         },
         Self(kind: "unpinned-volume") { try $0.createDatabase() },
-        Self(kind: "leftover-constraint") { live in
+        Self(kind: "pin-not-in-file") { live in
+            try live.createDatabase { $0.labels[StackLabel.namespace] = "shop" }
+            try live.pinDatabase()
+        },
+        Self(kind: "rejoined-home") { live in
             try live.createDatabase()
-            try live.update("db") { $0.task.placement.constraints = ["node.hostname != gone"] }
+            let home = try live.pinDatabase()
+            try live.perform(.leaveSwarm(home.id, force: true))
+            live.run(.seconds(30))
+            try live.perform(.removeNode(home.id, force: true))
+            try live.perform(.addNode(NewNode(hostname: home.displayName, role: .worker)))
+        } repair: { live in
+            let home = try live.service("db").spec.pin?.nodeNames
+            try live.update("db") { $0.labels[DataMount.label] = home }
+        },
+        Self(kind: "proxy-volume") { live in
+            try live.create("proxy", image: "haproxy:3") {
+                $0.task.container.mounts = [Mount(source: "keys", target: "/keys")]
+            }
+        },
+        Self(kind: "split-volume") { live in
+            for (name, node) in [("app", "node2"), ("web", "node3")] {
+                try live.create(name) { spec in
+                    spec.task.container.mounts = [Mount(source: "files", target: "/files")]
+                    spec.task.placement.constraints = ["node.hostname == \(node)"]
+                }
+            }
+        } repair: {
+            try $0.update("web") { $0.task.placement.constraints = ["node.hostname == node2"] }
         },
         Self(kind: "anonymous-volume") { live in
             try live.create("db", image: "postgres:16")
@@ -405,6 +431,13 @@ extension LiveCluster {
             change(&spec)
         }
         run(.seconds(120))
+    }
+
+    @discardableResult
+    fileprivate mutating func pinDatabase() throws -> Node {
+        let pin = try #require(try service("db").missingPin(in: world.store, now: world.now))
+        try update("db") { $0 = $0.pinned(by: pin) }
+        return try #require(pin.nodes(in: world.store).first)
     }
 
     /// Uses a network of 13 addresses, of which the node and the virtual IP take two.

@@ -70,7 +70,7 @@ struct DialogSummaryTests {
         #expect(driver.dialog?.field.text == text)
     }
 
-    @Test func `the default button drains a node whose database waits for its return`() throws {
+    @Test func `only a chosen button drains a node whose database waits for its return`() throws {
         var live = try cluster(services: 1, replicas: 1)
         try live.create("db") {
             $0.task.placement.constraints = ["node.hostname==node2"]
@@ -86,12 +86,16 @@ struct DialogSummaryTests {
         #expect(
             lines == [
                 "▲ db keeps its data on node2, so it will be down until the node returns.",
-                "A safe drain starts each replacement before it stops the old task.", "",
+                "▲ web1 will be down for about 1.8s",
+                "A drain stops tasks without waiting for their replacements to start.", "",
                 "SERVICE NOW LOWEST AFTER TASKS", "db 1 0 0 waits for node2",
-                "web1 1 1 1 1 moved to node1",
+                "web1 1 0 1 1 moved to node1",
             ]
         )
         live.type("<enter>")
+        live.run(.seconds(10))
+        #expect(try live.node("node2").spec.availability == .active)
+        live.type("<tab><enter>")
         live.run(.seconds(60))
         #expect(try live.node("node2").spec.availability == .drain)
     }

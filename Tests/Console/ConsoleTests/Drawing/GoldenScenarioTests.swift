@@ -263,7 +263,7 @@ struct GoldenScenarioTests {
             driver.pass(.milliseconds(250))
             driver.send(.outcome(OperationID(number: 1), .success(CommandOutcome())))
             driver.command("drain node4")
-            driver.type("<enter>")
+            driver.type("<tab><enter>")
             driver.send(.outcome(OperationID(number: 2), .failure(.noLeader)))
             driver.command("ops")
         }

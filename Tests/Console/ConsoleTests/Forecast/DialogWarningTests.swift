@@ -48,7 +48,7 @@ struct DialogWarningTests {
         arguments: [false, true],
         ["image db plain:2.0", "update db", "env db A=1", "kill db.1"]
     )
-    func `pins a task with a volume or warns, unless the task cannot leave its node`(
+    func `pins a task with a volume, unless the task cannot leave its node`(
         isPinned: Bool,
         line: String
     )
@@ -61,8 +61,7 @@ struct DialogWarningTests {
         }
         live.run(.seconds(20))
         live.attachToEngine()
-        let text = line == "kill db.1" ? "db: volume data stays on" : "db stays on"
-        #expect(dialog(line, in: &live).contains(text) != isPinned)
+        #expect(dialog(line, in: &live).contains("db is pinned to its data") != isPinned)
         #expect(!dialog("scale db 2", in: &live).contains("db: volume data stays on"))
     }
 

@@ -123,7 +123,7 @@ struct FireDrillTests {
         var live = try weakCluster()
         live.preview("drain node4")
         #expect(live.text.contains("waits for node4"))
-        live.type("<tab><tab><tab>")
+        live.type("<tab><tab><tab><tab>")
         #expect(live.text.contains("db is down while skep copies its data to another node."))
         #expect(!live.text.contains("waits for node4"))
     }

@@ -101,7 +101,7 @@ struct ForecastScreenTests {
         driver.command("drain node4")
         _ = try #require(asked(&driver).first)
         #expect(driver.details.contains("$ docker node update --availability drain node4"))
-        driver.type("<tab>")
+        driver.type("<tab><tab>")
         #expect(driver.dialog?.focus == .alternative)
         #expect(driver.takeEffects().count { if case .rehearse = $0 { true } else { false } } == 1)
         #expect(

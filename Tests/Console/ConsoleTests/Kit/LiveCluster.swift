@@ -153,13 +153,29 @@ struct LiveCluster {
         serve()
     }
 
+    /// Sends a command after its preparations, as a session does.
+    private mutating func perform(_ admitted: AdmittedCommand) throws -> CommandOutcome {
+        var written: [ServiceID] = []
+        func rebased(_ command: ClusterCommand) -> ClusterCommand {
+            guard let id = command.service, written.contains(id), let spec = command.spec else {
+                return command
+            }
+            return world.store.service(id)?.updating(to: spec) ?? command
+        }
+        for write in admitted.preparations {
+            _ = try perform(rebased(write))
+            written += [write.service].compactMap(\.self)
+        }
+        return try perform(rebased(admitted.command))
+    }
+
     /// Runs the console's pending effects.
     private mutating func serve() {
         for effect in driver.takeEffects() {
             switch effect {
             case .perform(let command, let id), .send(let command, _, let id),
                 .rollBack(let command, let id, _):
-                let result = Result { try perform(command.command) }
+                let result = Result { try perform(command) }
                     .mapError { $0 as? EngineError ?? EngineError(status: 500, message: "\($0)") }
                 driver.send(.outcome(id, result))
             case .forecast(let request, let id):

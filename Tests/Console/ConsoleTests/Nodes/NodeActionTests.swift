@@ -31,18 +31,18 @@ struct NodeActionTests {
         key: String,
         availability: NodeAvailability
     ) throws {
-        var driver = driver(at: 4)
+        var driver = driver(at: 5)
         driver.type(key)
         #expect(driver.takeEffects() == [])
         driver.type("<enter>")
-        #expect(try driver.takeCommands() == [update(4) { $0.availability = availability }])
+        #expect(try driver.takeCommands() == [update(5) { $0.availability = availability }])
         #expect(driver.dialog == nil)
     }
 
     @Test func `a drain completes when no task runs on the node`() throws {
         var demo = demo
         var driver = driver(at: 4)
-        driver.type("r<enter>")
+        driver.type("r<tab><enter>")
         driver.send(.outcome(OperationID(number: 1), .success(CommandOutcome())))
         #expect(driver.text.contains("Drain node node4: waiting for 5 tasks to stop"))
         demo.builder.change(demo.nodes[3]) { $0.spec.availability = .drain }
@@ -56,7 +56,7 @@ struct NodeActionTests {
     }
 
     @Test func `enter on cancel changes nothing`() {
-        var driver = driver(at: 4)
+        var driver = driver(at: 5)
         driver.type("r<left><enter>")
         #expect(driver.dialog == nil)
         #expect(driver.takeEffects() == [])
@@ -135,7 +135,10 @@ struct NodeActionTests {
         #expect(driver.dialog?.field.text == "disk=ssd zone=b")
         driver.type("^uzone=c tier=front")
         #expect(driver.text.contains("label disk ssd → none"))
+        // The database needs that label.
         driver.type("<enter>")
+        #expect(driver.takeCommands() == [])
+        driver.type("<tab><tab><enter>")
         #expect(
             try driver.takeCommands() == [update(4) { $0.labels = ["zone": "c", "tier": "front"] }]
         )

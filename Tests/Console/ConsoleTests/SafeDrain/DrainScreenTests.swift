@@ -42,7 +42,7 @@ struct DrainScreenTests {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         driver.command("drain node4")
-        driver.type("<tab>")
+        driver.type("<tab><tab>")
         #expect(driver.dialog?.focus == .alternative)
         driver.type("<enter><tab><enter>")
         guard case .updateNode(demo.nodes[3], _, let spec)? = driver.takeCommands().first else {

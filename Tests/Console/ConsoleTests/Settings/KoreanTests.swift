@@ -101,8 +101,8 @@ struct KoreanTests {
     @Test func `a dialog uses the selected language and behaves the same`() throws {
         var driver = ConsoleDriver()
         driver.command("language ko")
-        driver.command("drain node4")
-        #expect(driver.text.contains("노드 node4 드레인"))
+        driver.command("drain node5")
+        #expect(driver.text.contains("노드 node5 드레인"))
         #expect(driver.text.contains("[ 취소 ]  [ 드레인 ]"))
         driver.type("<enter>")
         #expect(driver.takeCommands().count == 1)

@@ -1,12 +1,5 @@
 /// Knows where a database's newest data is, and checks that each new task has it (G1).
 struct DataModel {
-    /// Whether skep has moved the data, or pinned the service to it.
-    enum Pin {
-        case absent, present
-        /// A move races another command. It protects nothing if the other command writes first.
-        case requested
-    }
-
     let database: ShopService
     /// The node with the newest data.
     private(set) var home: String?
@@ -16,9 +9,9 @@ struct DataModel {
     ///
     /// There is no single newest copy after that, so the checks end.
     private(set) var isAbandoned = false
-    var pin = Pin.absent
-    /// The steps that were running when each task got its node, and whether the data had a pin.
-    private var causes: [String: (steps: [RunningStep], isPinned: Bool)] = [:]
+
+    /// The steps that were running when each task got its node.
+    private var causes: [String: [RunningStep]] = [:]
     private var verified: Set<String> = []
 
     init(_ database: ShopService) { self.database = database }
@@ -38,13 +31,10 @@ struct DataModel {
     ) throws(GuaranteeViolation) {
         if lostNode != nil, lostNode == home { isAbandoned = true }
         guard !isAbandoned else { return }
-        let service = cluster[database]
-        // A pin can come and go between two observations.
-        if pin == .requested, service?.hasLostPin == true { pin = .present }
         for task in cluster.tasks(of: database) where task.node != nil && causes[task.id] == nil {
-            causes[task.id] = (steps, pin == .present || pin == .requested && task.isPinned)
+            causes[task.id] = steps
         }
-        if pin == .requested, service?.isPinned == true { pin = .present }
+
         let live = cluster.liveTasks(of: database).filter { cluster.node(of: $0)?.name != lostNode }
         for task in live where !verified.contains(task.id) {
             guard let node = cluster.node(of: task)?.name else { continue }
@@ -76,22 +66,17 @@ struct DataModel {
         _ detail: String,
         on task: ObservedCluster.Task
     ) throws(GuaranteeViolation) {
-        let (steps, isPinned) = causes[task.id] ?? ([], false)
+        let steps = causes[task.id] ?? []
         isAbandoned = true
-        let excuses = steps.compactMap { excuse(for: check, by: $0, isPinned: isPinned) }
+        let excuses = steps.compactMap(excuse(by:))
         guard let excuse = steps.isEmpty ? "no command" : excuses.first else {
             throw GuaranteeViolation(check, during: steps, detail)
         }
         CheckTally.excuse(check, excuse)
     }
 
-    private func excuse(
-        for check: GuaranteeViolation.Check,
-        by running: RunningStep,
-        isPinned: Bool
-    ) -> String? {
+    private func excuse(by running: RunningStep) -> String? {
         if running.step.subcommand == nil { return "another client" }
-        if running.step.has(.acceptsDataLoss) { return "--accept" }
-        return !isPinned && running.hasWarned(of: check, to: database) ? "typed warning" : nil
+        return running.step.has(.acceptsDataLoss) ? "--accept" : nil
     }
 }

@@ -93,14 +93,6 @@ final class GuaranteeJudge {
             running.before ?? (cluster[conditions.subject]?.image ?? "", model?.history ?? [])
     }
 
-    /// Records whether skep protects the data of the databases among the services.
-    func setPin(_ pin: DataModel.Pin, of services: [ShopService]) {
-        for index in databases.indices where services.contains(databases[index].database) {
-            if pin == .requested, databases[index].pin == .present { continue }
-            databases[index].pin = pin
-        }
-    }
-
     /// Reads the cluster and runs the checks that hold at every moment.
     ///
     /// Returns `false` if the managers do not respond, as during an election.

@@ -74,9 +74,6 @@ extension ObservedCluster.Service {
         spec[path: "TaskTemplate.Placement.Constraints"].elements.compactMap(\.text)
     }
 
-    var isPinned: Bool { spec[path: "TaskTemplate"].selectsNode }
-    var hasLostPin: Bool { !isPinned && previousSpec[path: "TaskTemplate"].selectsNode }
-
     /// Whether the update delay is longer than an hour, which no action asks for.
     var isHeld: Bool { spec[path: "UpdateConfig.Delay"].int ?? 0 > 3_600_000_000_000 }
     /// Whether no update is in progress or paused.

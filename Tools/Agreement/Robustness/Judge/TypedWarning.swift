@@ -19,9 +19,6 @@ struct TypedWarning: Sendable {
     }
 
     func predicts(_ check: GuaranteeViolation.Check, of name: String) -> Bool {
-        let kinds: [GuaranteeViolation.Check: String] = [
-            .missingData: "data", .secondWriter: "writers", .disturbedJob: "job",
-        ]
-        return service == name && kind == kinds[check]
+        service == name && check == .disturbedJob && kind == "job"
     }
 }

@@ -228,7 +228,14 @@ package struct RobustnessAction: Sendable {
 
     private static let nodeChanges: [Self] = [
         Self("drain", "plain") {
-            $0.drain("--wait").adding(.mustSucceed).previewed(by: "skep drain \($0.node) --dry-run")
+            $0.drain("--wait").adding(.mustSucceed, if: $0.stopsInPlace.isEmpty)
+                .previewed(by: "skep drain \($0.node) --dry-run")
+        },
+        Self("drain", "in-place") {
+            let options = (["--wait"] + $0.stopsInPlace).joined(separator: " ")
+            return $0.drain(options).adding(.mustSucceed).previewed(
+                by: "skep drain \($0.node) \(options) --dry-run"
+            )
         },
         Self("safe-drain", "plain") {
             $0.drain("--safe").adding(.mustSucceed, if: $0.residents.isEmpty)
