@@ -43,9 +43,11 @@ struct BackupCommandTests {
             "\(small.output)"
         )
         let target = try await ServedSwarm(nodes: 4, managers: 3, flags: ["--speed", "20"])
-        #expect(try await target.skep("restore", archive, "--dry-run").code == 2)
-        #expect(try await target.skep("restore", archive).code == 0)
-        #expect(try await target.skep("restore", archive).output == "No changes.\n")
+        #expect(try await target.skep("restore", archive, "--dry-run").code == 1)
+        let restore = ["restore", archive, "--accept", "data"]
+        #expect(try await target.skep(restore + ["--dry-run"]).code == 2)
+        #expect(try await target.skep(restore).code == 0)
+        #expect(try await target.skep(restore).output == "No changes.\n")
         #expect(try await target.skep("plan", "-c", file, "s").code == 0)
         #expect(try await target.skep("rollout", "history", "s", "-q").output == "1\n")
     }

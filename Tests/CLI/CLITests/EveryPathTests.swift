@@ -127,18 +127,18 @@ import UncheckedWrites
             key: .character("r"),
             table: "nodes",
             needsForecast: true,
-            decisions: [.warned, .sent, .sent, .sent, .sent, .sent, .sent, .sent, .sent]
+            decisions: [.stopped, .stopped, .sent, .sent, .sent, .sent, .sent, .sent, .sent]
         ),
         Verb(
             line: "deploy -c FILE s",
             key: nil,
             needsForecast: true,
-            decisions: [.warned, .warned, .warned, .sent, .stopped, .sent, .sent, .sent, .sent]
+            decisions: [.pinned, .warned, .warned, .sent, .stopped, .sent, .sent, .sent, .sent]
         ),
     ]
 
     private static let warnings = [
-        "write to volume", "volume s_db stays on", "job tasks are stopped", "resumes the paused",
+        "write to volume", "job tasks are stopped", "resumes the paused",
         "replaces the paused", "runs it again", "replaces one more task", "s_db is unfinished",
     ]
 
@@ -156,8 +156,7 @@ import UncheckedWrites
                 await session.close()
                 let isPinned =
                     path == .dryRun
-                    ? text.contains("until the update ends")
-                    : after?.spec.marker?.constraints.isEmpty == false
+                    ? text.contains("is pinned to its data") : after?.spec.pin != nil
                 let isSent = isDrained || after?.specVersion != before?.specVersion
                 let isWarned = Self.warnings.contains { text.contains($0) }
                 let decision: Decision =
@@ -438,7 +437,7 @@ import UncheckedWrites
             if ["calculating", "not known yet"].contains(where: console.picture.text.contains) {
                 try await Task.sleep(for: .milliseconds(10))
                 await console.pass(.milliseconds(100))
-            } else if dialog.focus == .accept {
+            } else if dialog.focus == .accept || dialog.contents.needsAcceptance {
                 return
             } else {
                 await console.send(.input(.key(.tab)))

@@ -115,11 +115,11 @@ struct OverlapCommandTests {
     }
 
     @Test(arguments: ["drain", "promote"])
-    func `a plain command warns about the service that it stops`(command: String) async throws {
+    func `a plain command refuses to evict a service from its data`(command: String) async throws {
         let constraints = "node.role == worker, node.hostname == node2"
         try #require(try await deploy(on: constraints, "--wait").code == 0)
         let result = try await swarm.skep(command, "node2")
-        #expect(result.code == 0 && result.errors.contains("s_db"), "\(result.errors)")
+        #expect(result.code == 1 && result.errors.contains("s_db"), "\(result.errors)")
     }
 
     @Test func `an unknown operation is an error`() async throws {

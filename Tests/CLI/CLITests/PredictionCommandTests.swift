@@ -36,7 +36,7 @@ struct PredictionCommandTests {
             ["plan", "-c", path, "s"], ["what-if", "kill", "s_db.1"], ["deploy", "-c", path, "s"],
         ] {
             let result = try await swarm.skep(arguments)
-            #expect((result.output + result.errors).contains("volume s_data stays") != isPinned)
+            #expect((result.output + result.errors).contains("pinned to its data") != isPinned)
         }
     }
 

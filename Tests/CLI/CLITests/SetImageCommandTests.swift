@@ -73,7 +73,7 @@ struct SetImageCommandTests {
         )
         for command in [["rollout", "restart", "store"], ["set", "image", "store_db=plain:2.0"]] {
             let result = try await swarm.skep(command)
-            #expect(result.code == 0 && result.errors.contains("store_db stays on"))
+            #expect(result.code == 0 && result.errors.contains("pinned to its data"))
         }
         #expect(try await swarm.skep("rollout", "restart", "store", "--accept", "data").code == 0)
     }

@@ -90,16 +90,27 @@ struct StackCommandTests {
     }
 
     @Test(arguments: [false, true])
-    func `a database gets new registry credentials unless they would restart it`(wasPinned: Bool)
+    func `a database gets new registry credentials and stays on its node`(wasRestarted: Bool)
         async throws
     {
-        if wasPinned { try #require(try await swarm.skep("restart", "s_db", "--wait").code == 0) }
+        if wasRestarted {
+            try #require(try await swarm.skep("restart", "s_db", "--wait").code == 0)
+        }
+        let node = try await tasks("s_db", "{{.Node}}")
         let text = try String(contentsOfFile: file, encoding: .utf8)
         let labeled = text.replacing(#"/data"]"#, with: #"/data"], deploy: {labels: [a=1]}"#)
         _ = try swarm.write(labeled, to: "s.yml")
-        let deploy = try await swarm.skep("deploy", "-c", file, "s", "--with-registry-auth")
+        let deploy = try await swarm.skep(
+            "deploy",
+            "-c",
+            file,
+            "s",
+            "--with-registry-auth",
+            "--wait"
+        )
         #expect(deploy.code == 0, "\(deploy.errors)")
-        #expect(deploy.errors.contains("s_db keeps its registry credentials") == wasPinned)
+        let nodes = try await tasks("s_db", "{{.Node}}")
+        #expect(Set(nodes.split(separator: "\n")) == Set(node.split(separator: "\n")))
     }
 
     @Test func `a removal has a dry run, and can be repeated`() async throws {

@@ -68,7 +68,7 @@ struct ReleasedDataTests {
     func `a watch reports only problems that it has not reported yet`(archive: String) throws {
         let release = try ReleasedHome(archive)
         let pipeline = try release.serveAsRecorded()
-        let change = try pipeline.run("skep drain node1")
+        let change = try pipeline.run("skep drain node1 --accept data")
         #expect(change.code == 0, "\(change.errors)")
         try pipeline.end()
         let watch = try Skep.start(

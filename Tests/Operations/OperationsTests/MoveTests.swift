@@ -36,7 +36,7 @@ struct MoveTests {
         let spec = try cluster.service().spec
         #expect(try cluster.drain(try cluster.home(of: "web")).phase == .done)
         #expect(cluster.mostInOneSlot["web"] == most)
-        #expect(try cluster.service().spec == spec && cluster.running().count == 1)
+        #expect(try cluster.service().spec.pinned(by: nil) == spec && cluster.running().count == 1)
     }
 
     @Test

@@ -151,8 +151,12 @@ extension LabTests {
         defer { cleanUp(["db", "own"]) }
         try skep("wait", "own")
         let specs = ["db", "own"].map { spec($0, ".TaskTemplate") }
-        #expect(try skep("drain", node, "--safe", "--dry-run").contains("db will be down"))
-        try skep("drain", node, "--safe")
+        #expect(
+            try skep("drain", node, "--safe", "--dry-run", "--accept", "data:db").contains(
+                "db will be down"
+            )
+        )
+        try skep("drain", node, "--safe", "--accept", "data:db")
         #expect(
             try String(contentsOfFile: directory + "/log", encoding: .utf8)
                 == "start\nstop\nstart\n"
@@ -202,9 +206,7 @@ extension LabTests {
         )
         defer { cleanUp(["vol"]) }
         try skep("wait", "vol")
-        let (original, node) = (
-            spec("vol", ".TaskTemplate"), try #require(running("vol", "{{.Node}}").first)
-        )
+        let node = try #require(running("vol", "{{.Node}}").first)
         #expect(
             try skep("maintenance", "m3", node, "--", "true", code: 1).contains(
                 "no node was changed"
@@ -214,7 +216,11 @@ extension LabTests {
         #expect(running("vol") == [])
         #expect(try skep("status").contains("maintenance was interrupted"))
         try skep("maintenance", "--resume", "--steady", "2s", "--", "true")
-        #expect(running("vol", "{{.Node}}") == [node] && spec("vol", ".TaskTemplate") == original)
+        #expect(running("vol", "{{.Node}}") == [node])
+        #expect(
+            spec("vol", ".TaskTemplate.Placement.Constraints")
+                == #"["node.role==worker","node.hostname == \#(node)"]"#
+        )
     }
 
     @Test func `seven services drain in less than twice the time of one`() throws {

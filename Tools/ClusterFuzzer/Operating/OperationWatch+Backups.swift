@@ -18,8 +18,7 @@ extension OperationWatch {
                 .restoreMatchesBackup,
                 "the restored \(spec.name) differs from the user's spec at the time of the backup"
             )
-        // A restore removes its own pin, and `userSpecIsKept` checks the result.
-        case .updateService(let id, _, _) where store.service(id)?.hasMarkerLabel == true: break
+
         case .updateService, .rollbackService, .removeService, .removeNetwork, .removeConfig:
             findings.record(.restoreOnlyAdds, "the restore sent \(command)")
         default: break

@@ -31,7 +31,7 @@ extension OperationWatch {
             }
         }
         // A service that does not start on the target returns to the source.
-        if let before = model.beforeMove, constraints.contains("node.id == \(before.source)") {
+        if let before = model.beforeMove, service.spec.marker?.node == before.source {
             model.spec.task.placement.constraints = before.constraints
             model.beforeMove = nil
         }

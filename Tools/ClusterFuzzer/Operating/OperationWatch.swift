@@ -238,9 +238,10 @@ struct OperationWatch {
     }
 
     private func expectUserSpec(_ service: Service, _ model: Model, _ findings: inout Findings) {
-        let fields = SpecDifference.between(model.spec, service.spec) { $0.short }
+        let spec = service.spec.pinned(by: nil)
+        let fields = SpecDifference.between(model.spec, spec) { $0.short }
         findings.expect(
-            model.spec == service.spec,
+            model.spec == spec,
             .userSpecIsKept,
             "\(service.name) differs from the user's spec: \(fields.map(\.field))"
         )

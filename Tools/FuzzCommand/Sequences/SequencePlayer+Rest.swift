@@ -11,8 +11,8 @@ import SwarmStore
 
 // The checks of the idle cluster after a sequence. Each of them works on its own copy.
 extension SequencePlayer {
-    /// The check of `status --checks` that warns that docker removes the pin.
-    private static let tomorrowWarning = "pin-not-in-file"
+    /// The checks of `status --checks` that warn of a constraint that the stack file lacks.
+    private static let tomorrowWarnings = ["pin-not-in-file", "leftover-constraint"]
 
     private static let restTime = Duration.seconds(120)
     /// A task that has run for this long is healthy, whatever happened before it.
@@ -118,7 +118,7 @@ extension SequencePlayer {
         // A warning is enough only if the constraint was necessary.
         if constraints.isEmpty, stack.nodeCount > 1 {
             let hasWarned = await today.findings(withRisks: true).all.contains {
-                $0.kind.name == Self.tomorrowWarning
+                Self.tomorrowWarnings.contains($0.kind.name)
                     && $0.objects.contains { $0.name == service.name }
             }
             if hasWarned { return CheckTally.excuse(.restartedTomorrow, "typed warning") }

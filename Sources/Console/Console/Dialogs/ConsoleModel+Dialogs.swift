@@ -56,7 +56,7 @@ extension ConsoleModel {
             .character("n") where dialog.takesYesOrNo:
             layer = nil
             return []
-        case .character("y") where dialog.takesYesOrNo && !dialog.contents.needsAcceptance:
+        case .character("y") where dialog.takesYes:
             dialog.focus = .accept
             dialog.keepFocus()
             return enter(dialog)

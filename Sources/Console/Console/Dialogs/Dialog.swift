@@ -190,6 +190,9 @@ struct Dialog: Sendable {
     /// Whether `y` and `n` answer the dialog, because it has no third button and nothing to type.
     var takesYesOrNo: Bool { !hasField && !hasStrayText && buttons == [.cancel, .accept] }
 
+    /// `y` accepts no risk to the cluster.
+    var takesYes: Bool { takesYesOrNo && (!contents.needsAcceptance || change?.isLocal == true) }
+
     /// Changes the count of a scale dialog by one, and returns whether the key does that.
     mutating func stepCount(with key: Key, in cluster: ClusterState) -> Bool {
         var steps: [Key: Int] = [.character("+"): 1, .character("-"): -1]

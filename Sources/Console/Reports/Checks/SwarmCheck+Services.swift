@@ -9,7 +9,8 @@ import SwarmStore
 extension SwarmCheck {
     static let services: [SwarmCheck] =
         [
-            restartWindow, startFirst, unpinnedVolume, pinNotInFile, proxyVolume, rejoinedHome,
+            restartWindow, startFirst, unpinnedVolume, leftoverConstraint, pinNotInFile,
+            proxyVolume, rejoinedHome,
             splitVolume, anonymousDatabase,
             twoWriters, movingTag,
         ]

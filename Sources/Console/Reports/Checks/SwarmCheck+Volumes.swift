@@ -17,11 +17,39 @@ extension SwarmCheck {
             + "moves to another node starts with an empty volume"
     ) { context in
         context.services.compactMap { service in
-            guard service.missingPin(in: context.store, now: context.now) != nil else { return nil }
+            guard let pin = service.missingPin(in: context.store, now: context.now),
+                context.nodes.count(where: service.spec.allows) > pin.nodes(in: context.store).count
+            else { return nil }
             let location = DataLocation(of: service, in: context.store, now: context.now)
             // These services have their own findings, with other nodes.
             guard location.left == nil, location.separatedCompanions.isEmpty else { return nil }
             return context.pinning(location)
+        }
+    }
+
+    static let leftoverConstraint = SwarmCheck(
+        "leftover-constraint",
+        .service,
+        .warning,
+        "Services with data that the next registry credentials restart",
+        cause:
+            "a task keeps a constraint that its service has lost, so a deployment with new credentials restarts it on any node"
+    ) { context in
+        context.services.filter(\.spec.hasVolumePerSlot).compactMap { service in
+            let tomorrow = WriteEffect(
+                of: service,
+                sending: service.spec,
+                in: context.store,
+                now: context.now
+            )
+            guard service.spec == service.userSpec, !tomorrow.replacedByLogin.isEmpty else {
+                return nil
+            }
+            return context.match(
+                service,
+                "",
+                Fix("replace the tasks", .restart(service: service.name))
+            )
         }
     }
 

@@ -47,7 +47,8 @@ extension Service {
         guard spec.mode.replicas != 0, previousSpec?.mode.replicas ?? 0 == 0,
             isUnpinned(in: store, now: now), !Workload(of: self, in: store, now: now).exits
         else { return false }
-        return TaskFit(self, in: store).eligibleNodes.count > 1
+        return store.nodes.count(where: spec.allows) > 1
+            && !TaskFit(self, in: store).eligibleNodes.isEmpty
     }
 }
 

@@ -27,7 +27,10 @@ extension ClusterSession {
             let write = rebased(planned)
             try await sendPreparation(write)
             guard case .updateService(let id, let version, let spec) = write else { continue }
-            written[id] = try await service(id, having: spec, after: version)
+            // If another client has changed the service too, the next write would revert that.
+            guard let service = await service(id, after: version), service.spec.isSameSpec(as: spec)
+            else { throw .outOfSequence }
+            written[id] = service
         }
         while true {
             let snapshot = await snapshot()
@@ -44,19 +47,14 @@ extension ClusterSession {
         }
     }
 
-    /// Throws if another client has changed the service too, so that the next write does not revert that.
-    private func service(_ id: ServiceID, having spec: ServiceSpec, after version: UInt64)
-        async throws(EngineError) -> Service
-    {
+    /// Waits until the snapshot shows an accepted write, and returns the service.
+    func service(_ id: ServiceID, after version: UInt64) async -> Service? {
         let deadline = ContinuousClock.now + Self.visibilityTimeout
         let newest = await currentVersion(of: id) ?? version + 1
         while .now < deadline, let service = await snapshot().store.service(id) {
-            if service.meta.version >= newest {
-                guard service.spec.isSameSpec(as: spec) else { break }
-                return service
-            }
+            if service.meta.version >= newest { return service }
             await Task { try? await Task.sleep(for: .milliseconds(20)) }.value
         }
-        throw .outOfSequence
+        return nil
     }
 }

@@ -41,6 +41,12 @@ extension ClusterSession {
             try await perform(command, options: options)
         }
         if let warning { outcome.warnings.append(warning) }
+        if case .updateService(let id, let version, _) = command,
+            admitted.preparations.contains(where: { $0.service == id })
+        {
+            // A wait that saw only the preparation would take it for another client's change.
+            _ = await service(id, after: version)
+        }
         return outcome
     }
 

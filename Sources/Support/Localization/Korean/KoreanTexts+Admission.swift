@@ -184,5 +184,9 @@ extension KoreanTexts {
             %@{을} 스웜에 다시 참가시키기
         start it on another node without its data
             데이터 없이 다른 노드에서 시작하기
+        a task keeps a constraint that its service has lost, so a deployment with new credentials restarts it on any node
+            서비스에서 제거된 제약 조건이 태스크에 남아 있어, 새 자격 증명으로 배포하면 아무 노드에서나 재시작됩니다
+        Services with data that the next registry credentials restart
+            다음 레지스트리 자격 증명으로 재시작되는, 데이터가 있는 서비스
         """#
 }

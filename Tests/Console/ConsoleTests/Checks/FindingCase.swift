@@ -2,6 +2,7 @@ import Basics
 import ClusterSession
 import SwarmModel
 import SwarmStore
+import SwarmWorld
 import Testing
 
 @testable import Operations
@@ -345,12 +346,16 @@ struct FindingCase: CustomTestStringConvertible, Sendable {
             }
         },
         Self(kind: "unpinned-volume") { try $0.createDatabase() },
+        Self(kind: "leftover-constraint") { live in
+            try live.createDatabase { $0.task.container.mounts[0].source = "data{{.Task.Slot}}" }
+            try live.update("db") { $0.task.placement.constraints = ["node.hostname != gone"] }
+        },
         Self(kind: "pin-not-in-file") { live in
             try live.createDatabase { $0.labels[StackLabel.namespace] = "shop" }
             try live.pinDatabase()
         },
         Self(kind: "rejoined-home") { live in
-            try live.createDatabase()
+            try live.createDatabase { $0.task.placement.constraints = ["node.role == worker"] }
             let home = try live.pinDatabase()
             try live.perform(.leaveSwarm(home.id, force: true))
             live.run(.seconds(30))
