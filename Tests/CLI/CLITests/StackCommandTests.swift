@@ -113,6 +113,24 @@ struct StackCommandTests {
         #expect(Set(nodes.split(separator: "\n")) == Set(node.split(separator: "\n")))
     }
 
+    @Test func `the undo of a renamed database returns to its data`() async throws {
+        func deploy(as name: String) async throws {
+            let text = """
+                services: {\(name): {image: "mysql:8", volumes: ["data:/var/lib/mysql"]}}
+                volumes: {data: {}}
+                """
+            let path = try swarm.write(text, to: "blog.yml")
+            let result = try await swarm.skep("deploy", "-c", path, "blog", "--prune", "--wait")
+            try #require(result.code == 0, "\(result.errors)")
+        }
+        try await deploy(as: "db")
+        let node = try await tasks("blog_db", "{{.Node}}")
+        try await deploy(as: "mysql")
+        let undo = try await swarm.skep("rollout", "undo", "blog", "-y", "--wait")
+        #expect(undo.code == 0, "\(undo.errors)")
+        #expect(try await tasks("blog_db", "{{.Node}}") == node)
+    }
+
     @Test func `a removal has a dry run, and can be repeated`() async throws {
         let dryRun = try await swarm.skep("stack", "rm", "s", "--dry-run")
         #expect(dryRun.code == 0 && dryRun.errors.contains("s: 4 services"))

@@ -68,6 +68,8 @@ struct ReleasedOperationTests {
     @Test(arguments: [newer, recent] + newest)
     func `a volume record keeps its service away from the stale copy`(archive: String) throws {
         let pipeline = try ReleasedHome(archive, directory: "moved").serve()
+        // Some releases recorded the database in an anonymous volume, which is another refusal while it runs.
+        try pipeline.output(of: "skep scale shop_db=0 --accept data --wait")
         let result = try pipeline.run("skep deploy -c stack.yml shop")
         #expect(result.code == 1 && result.errors.contains("node3"), "\(result.errors)")
         try pipeline.end()
@@ -160,7 +162,7 @@ struct ReleasedOperationTests {
         source: String
     ) throws {
         let pipeline = try newSwarm(besides: operation, in: archive)
-        let report = try pipeline.output(of: "skep restore \(file).tar 2>&1")
+        let report = try pipeline.output(of: "skep restore \(file).tar --accept data 2>&1")
         #expect(report.contains("recovered from \(source)") == !source.isEmpty, "\(report)")
         try pipeline.output(of: "TAG=\(tag) skep plan -c stack.yml shop")
         try pipeline.end()

@@ -293,6 +293,36 @@ struct DataPinTests {
         )
     }
 
+    @Test(arguments: ["web", "renamed"])
+    mutating func `a removed service returns to its data without access to the nodes`(name: String)
+        throws
+    {
+        try create()
+        try run(.restart)
+        var spec = try cluster.service().userSpec
+        let removal = try ChangePlan([.removeService(cluster.service().id)], in: cluster.snapshot)
+        try cluster.skep(removal.admitted()[0])
+        cluster.run(.seconds(60))
+        spec.name = name
+        let creation = ChangePlan([.createService(spec)], in: cluster.snapshot)
+        #expect(creation.commands.first?.spec?.pin?.nodes(in: cluster.store).map(\.id) == homes)
+    }
+
+    @Test mutating func `a label that allows another node pins the service first`() throws {
+        let all = cluster.store.nodes.map(\.id)
+        func label(_ node: NodeID) -> ChangePlan {
+            NodeRequest(.labels([KeyEdit(name: "db", value: "1")]), of: node).plan(
+                in: cluster.snapshot
+            )
+        }
+        try cluster.skep(label(all[0]).admitted()[0])
+        try create { $0.task.placement.constraints = ["node.labels.db == 1"] }
+        let task = cluster.running().map(\.id)
+        try send(label(all[1]))
+        #expect(try cluster.service().spec.pin?.nodes(in: cluster.store).map(\.id) == [all[0]])
+        #expect(cluster.running().map(\.id) == task)
+    }
+
     @Test mutating func `a new service joins the service that has its volume`() throws {
         try create { $0.task.container.mounts[0].target = "/files" }
         var reader = try cluster.service().spec

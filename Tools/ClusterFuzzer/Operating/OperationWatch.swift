@@ -195,6 +195,8 @@ struct OperationWatch {
                 model.spec = after.spec.withoutMarker
             }
         case .operation:
+            // The simulated user accepts that a drain takes a service from its data.
+            if after.spec.marker?.kind == .drain { volumes[after.id] = nil }
             if isUndisturbed(at: changes.now) {
                 checkBatch(after, model, in: changes.before, &findings)
             }

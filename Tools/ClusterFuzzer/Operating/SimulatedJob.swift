@@ -73,7 +73,7 @@ struct RunningJob<Work: ClusterOperation>: SimulatedJob {
         -> (any SimulatedJob)?
     {
         var job = self
-        let commands = job.runner.step(snapshot).map(\.command)
+        let commands = job.runner.step(snapshot).flatMap(\.simulatedWrites)
         requests += commands.map {
             Request(command: $0, purpose: purpose(of: $0, in: snapshot.store))
         }

@@ -240,14 +240,16 @@ struct SimulatedOperator {
         about service: Service,
         _ snapshot: ClusterSnapshot
     ) -> [Request] {
-        guard let command = try? ChangePlan([command], in: snapshot).admitted().first?.command
+        guard
+            let writes = try? ChangePlan([command], in: snapshot).admitted().first?.simulatedWrites,
+            let command = writes.last
         else { return [] }
         var image = service.previousSpec?.task.container.image ?? ""
         if case .updateService(_, _, let spec) = command { image = spec.task.container.image }
         let isRollback = if case .rollbackPlanned? = reports.last { true } else { false }
         let job = SentChange(service: service.id, image: image, isRollback: isRollback)
         let request = Request(command: command, purpose: purpose, job: add(job, snapshot.now))
-        return recorded(request, snapshot)
+        return writes.dropLast().map { Request(command: $0) } + recorded(request, snapshot)
     }
 
     /// Adds the requests that update the service's release history, and drops the requests that

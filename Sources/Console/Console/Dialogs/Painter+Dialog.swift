@@ -92,13 +92,15 @@ extension Painter {
         }
         if dialog.contents.offersCanary { buttons.append((.canary, "Canary")) }
         buttons += dialog.contents.offers.enumerated().map { (.offer($0.offset), $0.element.verb) }
-        let gap = buttons.reduce(0) { $0 + $1.1.safe.width + 6 } - 2 > rect.columns ? 1 : 2
+        let spare = rect.columns - buttons.reduce(-1) { $0 + $1.1.safe.width + 5 }
+        let gap = spare < buttons.count - 1 ? 1 : 2
+        let padding = spare < 0 && buttons.count > 4 ? "" : " "
         let focus = dialog.highlighted
         var column = rect.column
         for (button, verb) in buttons {
             let usual = style(of: button, in: dialog)
             let line = Line(
-                "[ \(verb.localized) ]".safe,
+                "[\(padding)\(verb.localized)\(padding)]".safe,
                 button == focus ? .cursor : usual,
                 button == focus ? .bold : []
             )

@@ -46,7 +46,23 @@ extension Admission {
             )
             try judge([hazard], of: service, on: node.displayName, &decision)
         }
+        pinServices(gaining: changed, whichWas: node, &decision)
         return decision
+    }
+
+    /// Pins the running services whose own constraints are about to allow another node.
+    private func pinServices(gaining changed: Node, whichWas node: Node, _ decision: inout Decision)
+    {
+        var after = store
+        after.beginTransaction()
+        after.put(changed)
+        for service in store.services
+        where service.spec.allows(changed) && !service.spec.allows(node) {
+            guard let write = service.pinningOnceRunning(in: after, now: now),
+                let pin = write.spec?.pin
+            else { continue }
+            decision.add(pin, to: service, in: store)
+        }
     }
 
     /// Swarm enforces constraints only on active nodes (ENF-1), and a task on a lost node is already down.

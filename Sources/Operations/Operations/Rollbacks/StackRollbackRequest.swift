@@ -41,7 +41,7 @@ package struct StackRollbackRequest: Hashable, Sendable {
 
     /// Returns the admitted plan, which a dry run and a dialog show and a real run sends.
     package func plan(in snapshot: ClusterSnapshot) throws(Rejection) -> StackRollbackPlan {
-        let requester = Requester(.deployment, accepting: accepted)
+        var requester = Requester(.deployment, accepting: accepted)
         let lock = ChangePlan(using: [.stack(stack)], by: requester, in: snapshot)
         let record = DeploymentRecord(of: stack, in: snapshot.store)
         let joinsLock = target == .previous && record?.isRunningUndo(at: snapshot.now) == true
@@ -69,6 +69,7 @@ package struct StackRollbackRequest: Hashable, Sendable {
         }
         if let obstacle = steps.obstacle { throw .impossible(obstacle) }
 
+        for case .removeService(let id) in steps.all.map(\.command) { requester.removed.append(id) }
         let change = ChangePlan(steps.all.map(\.command), by: requester, in: snapshot)
         if let refusal = change.refusals.first { throw .notAdmitted(refusal) }
         let gaps = rollback.uncertain.filter { steps.kept[$0] == nil }.map(Rollback.gapWarning)

@@ -118,9 +118,14 @@ package struct DataLocation: Sendable {
     private var isStopped: Bool { service.spec.mode.replicas == 0 }
 
     var record: DataRecord? {
-        DataRecord(of: service.name, in: store).flatMap {
-            $0.volumes.contains(where: sources.contains) ? $0 : nil
+        if let own = DataRecord(of: service.name, in: store),
+            own.volumes.contains(where: sources.contains)
+        {
+            return own
         }
+        // A new service can be an old one under another name.
+        let isNew = store.service(service.id) == nil && !spec.hasVolumePerSlot
+        return isNew && !volumes.isEmpty ? .newest(of: volumes, in: store) : nil
     }
 
     /// `isObserved` is true if the service's own tasks or operation show the nodes.

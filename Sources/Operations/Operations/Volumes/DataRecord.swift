@@ -35,8 +35,20 @@ package struct DataRecord: Sendable {
     private let contents: Contents
 
     init?(of service: String, in store: Store) {
-        guard let config = store.config(named: Self.name(of: service)),
-            let contents = Self.labels.record(Contents.self, in: config.spec), contents.version == 1
+        guard let config = store.config(named: Self.name(of: service)) else { return nil }
+        self.init(config, in: store)
+    }
+
+    /// The newest record of any service that had one of the volumes on a single node.
+    static func newest(of volumes: [String], in store: Store) -> DataRecord? {
+        store.configs.filter(isRecord).compactMap { Self($0, in: store) }
+            .filter { $0.homes.count == 1 && $0.volumes.contains(where: volumes.contains) }
+            .max { $0.writtenAt < $1.writtenAt }
+    }
+
+    private init?(_ config: Config, in store: Store) {
+        guard let contents = Self.labels.record(Contents.self, in: config.spec),
+            contents.version == 1
         else { return nil }
         func id(_ node: RecordedNode) -> NodeID { node.node(in: store)?.id ?? node.id }
         self.contents = contents
@@ -98,9 +110,10 @@ package struct DataRecord: Sendable {
 
         let location = DataLocation(of: service, in: store, now: now)
         let stored = Self(of: service.name, in: store)
-        // The stack file that starts a stopped service can have other constraints.
+        // The file that starts a stopped service can have other constraints, and a removal takes the pin along.
         let canMove =
             location.allowedNodes == nil || (spec?.mode.replicas == 0 && store.nodes.count > 1)
+            || (spec == nil && service.spec.pin != nil)
         guard stops || !location.volumes.isEmpty, canMove || stored != nil,
             let contents = contents(of: location),
             stops || stored?.contents != contents
