@@ -47,9 +47,8 @@ extension RoundPlayer {
         defer { server.send(SIGKILL) }
         let secret = "docker -H \(spare) secret create shop_password password.txt"
         try runner.perform("timeout 60 sh -c 'until \(secret) 2>/dev/null; do sleep 0.2; done'")
-        // The spare swarm has the hostnames of a simulated cluster, and so lacks the lab's nodes.
-        let accept = setting.speed > 1 ? "" : " --accept data"
-        let restore = try runner.perform("skep restore -H \(spare) backup.tar" + accept)
+        // The spare swarm has no volumes, and lacks the lab's nodes.
+        let restore = try runner.perform("skep restore -H \(spare) backup.tar --accept data")
         CheckTally.count(.restoreFails)
         guard restore.exitCode == 0 else {
             throw GuaranteeViolation(.restoreFails, by: step, restore.lastError)
