@@ -96,7 +96,7 @@ struct OperationCommandTests {
 
     @Test func `maintenance checks every node first and reports an interruption`() async throws {
         let placement = "deploy: {placement: {constraints: [node.hostname == node3]}}"
-        try await deploy("plain:1.0", #"volumes: ["/tmp:/data"], "# + placement)
+        try await deploy("plain:1.0", #"volumes: ["/tmp:/var/lib/mysql"], "# + placement)
         let start = ["maintenance", "node2", "node3", "--steady", "1s"]
         let refused = try await swarm.skep(start + ["--accept", "data:node2", "--", "true"])
         #expect(refused.code == 1 && refused.errors.contains("--stop-in-place shop_web"))

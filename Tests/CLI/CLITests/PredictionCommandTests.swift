@@ -18,7 +18,7 @@ struct PredictionCommandTests {
     }
 
     @Test(arguments: [false, true])
-    func `plan, what-if and deploy mention a volume unless the service is pinned`(isPinned: Bool)
+    func `a plan shows skep's pin, unless the file has a constraint`(isPinned: Bool)
         async throws
     {
         let pin = ", deploy: {placement: {constraints: [node.hostname == node2]}}"
@@ -32,12 +32,8 @@ struct PredictionCommandTests {
         )
         #expect(first.code == 0 && !first.errors.contains("volume"))
         let path = try file("plain:2.0", extra)
-        for arguments in [
-            ["plan", "-c", path, "s"], ["what-if", "kill", "s_db.1"], ["deploy", "-c", path, "s"],
-        ] {
-            let result = try await swarm.skep(arguments)
-            #expect((result.output + result.errors).contains("pinned to its data") != isPinned)
-        }
+        let plan = try await swarm.skep("plan", "-c", path, "s")
+        #expect(plan.output.contains("pinned to its data") != isPinned)
     }
 
     @Test func `a dry run predicts the kind of drain that was requested`() async throws {

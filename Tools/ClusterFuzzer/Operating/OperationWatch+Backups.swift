@@ -13,6 +13,10 @@ extension OperationWatch {
             else { break }
             var saved = model.spec
             saved.task.container.image = model.approvedImage ?? saved.task.container.image
+            // A service whose volume may be missing stays stopped.
+            if !saved.task.container.mounts.isEmpty, spec.mode.replicas == 0 {
+                saved.mode = spec.mode
+            }
             findings.expect(
                 Self.withNewIDs(saved, from: backup.store, in: store) == spec.withoutMarker,
                 .restoreMatchesBackup,

@@ -156,6 +156,8 @@ struct OperationWatch {
         }
         let isSwap = after.updateStatus?.state.isRollback == true
         let purpose = purpose(of: before, after, isSwap: isSwap)
+        // A rollback that adds a pin is an update, with the effect of a swap.
+        let isPrevious = after.spec.pin != nil && after.spec.withoutMarker == model.previous
         if isSwap { model.spec = model.previous ?? old }
         (model.previous, model.lastWriteWasSkeps) = (old, true)
         switch purpose {
@@ -191,7 +193,7 @@ struct OperationWatch {
             (model.lastGoodImage, model.lastClientWrite) = (nil, changes.now)
             guard !isSwap else { break }
             model.spec.task.container.image = newImage
-            if model.wasRedeployed || model.wasRolledBackByClient {
+            if isPrevious || model.wasRedeployed || model.wasRolledBackByClient {
                 model.spec = after.spec.withoutMarker
             }
         case .operation:

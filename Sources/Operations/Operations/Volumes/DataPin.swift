@@ -114,7 +114,7 @@ package struct DataPin: Hashable, Sendable {
     package func note(for service: String, isNew: Bool) -> LocalizedText {
         guard isNew else { return "\(service) stays pinned to its data on \(nodeNames)." }
         return
-            "\(service) is pinned to its data on \(nodeNames). docker stack deploy keeps only the constraints of the stack file, so add '\(constraint)' there."
+            "\(service) is pinned to its data on \(nodeNames). Add '\(constraint)' to the stack file, or docker stack deploy removes the pin, and new registry credentials can then move the service."
     }
 }
 

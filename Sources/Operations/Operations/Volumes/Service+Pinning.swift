@@ -44,7 +44,8 @@ extension Service {
         if isPartlyStarted || spec.needsSupervision && previousSpec?.stoppedCount != nil {
             return true
         }
-        guard spec.mode.replicas != 0, previousSpec?.mode.replicas ?? 0 == 0,
+        let replicasBefore = previousSpec?.mode.replicas ?? 0
+        guard spec.mode.replicas != 0, replicasBefore == 0,
             isUnpinned(in: store, now: now), !Workload(of: self, in: store, now: now).exits
         else { return false }
         return store.nodes.count(where: spec.allows) > 1

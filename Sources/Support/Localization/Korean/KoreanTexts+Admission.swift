@@ -96,8 +96,8 @@ extension KoreanTexts {
             %@: 레지스트리 자격 증명이 바뀌었다면 스웜이 다른 제약 조건으로 시작된 %@를 재시작합니다.
         %@ stays pinned to its data on %@.
             %1$@{은} 데이터가 있는 %2$@에 계속 고정됩니다.
-        %@ is pinned to its data on %@. docker stack deploy keeps only the constraints of the stack file, so add '%@' there.
-            %1$@{은} 데이터가 있는 %2$@에 고정됩니다. docker stack deploy는 스택 파일의 제약 조건만 유지하므로 스택 파일에 다음을 추가하세요: '%3$@'
+        %@ is pinned to its data on %@. Add '%@' to the stack file, or docker stack deploy removes the pin, and new registry credentials can then move the service.
+            %1$@{은} 데이터가 있는 %2$@에 고정됩니다. docker stack deploy가 고정을 없애면 새 레지스트리 자격 증명 때문에 서비스가 옮겨질 수 있으므로 스택 파일에 다음을 추가하세요: '%3$@'
         %@ has its data in %@ on %@, and a task would start on another node without it.
             %1$@의 데이터는 %3$@의 %2$@에 있는데, 태스크가 그 데이터 없이 다른 노드에서 시작됩니다.
         %@ has its data in %@ on %@, which is not available. On another node, it starts without that data.
