@@ -61,15 +61,19 @@ extension VolumeRunner {
         async throws
     {
         try await checkAnonymousData(of: plans, inventories)
+        let snapshot = await nodes.session.snapshot()
+        let store = snapshot.store
         for service in plans.map(\.service) {
             progress.note("\(service.name) is stopped during the copy")
+            if let pin = service.missingPin(in: store, now: snapshot.now) {
+                progress.warn(pin.note(for: service.name, isNew: true).english)
+            }
             guard service.previousSpec?.withoutMarker.isSameRelease(as: service.userSpec) == false
             else { continue }
             progress.warn(
                 "Afterward, docker service rollback no longer returns \(service.name) to its previous release. Use skep rollback \(service.name)."
             )
         }
-        let store = await nodes.session.snapshot().store
         let others = inventories.nodes(having: volume).filter { other in
             other != node.id && other != plans.first?.source.id
                 && DataLocation.copy(of: volume, on: other, in: store, now: store.now) != .outdated
