@@ -30,7 +30,7 @@ extension Measurement {
         Measurement("logs-mask", body: maskFigures),
     ]
 
-    /// Masks all of one line, such as an API response with many URLs.
+    /// Masks all of one line, such as an API response with many URLs, and then an ordinary log.
     private static func maskFigures(_ subject: BenchSubject) -> [Figure] {
         let item = #"{"id":7,"url":"https:\/\/cdn.invalid\/p\/7.jpg","key": "a"},"#
         let size = Extent.isQuick ? 100_000 : 10_000_000
@@ -39,7 +39,18 @@ extension Measurement {
             var mask = CredentialMask()
             return Cost { _ = mask.text(line) }.cpu
         }
+        let lines = (0..<size / 200).map { number in
+            let id = String(UInt64(number) &* 0x9E37_79B9_7F4A_7C15, radix: 16)
+            return number.isMultiple(of: 2)
+                ? #"{"level":"info","time":"2026-01-05T10:00:00.000Z","request":{"id":"\#(id)","method":"GET","path":"/api/v1/orders/\#(number)"},"status":200,"duration":12,"msg":"request completed"}"#
+                : #"10.0.0.7 - - [05/Jan/2026:10:00:00 +0000] "GET /api/v1/orders/\#(number)?session=\#(id) HTTP/1.1" 200 512 "https://shop.invalid/cart" "Mozilla/5.0 (X11; Linux x86_64) Firefox/140.0""#
+        }
+        var task = TaskSpec()
+        task.container.environment = ["DB_PASSWORD=correct-horse-7", "API_TOKEN=battery-staple-9"]
+        let megabytes = Double(lines.map(\.utf8.count).reduce(0, +)) / 1e6
+        let cost = Cost { _ = MaskedText.lines(lines, of: task) }.cpu
         return [
+            Figure("logs-mask-lines-10mb-cpu", cost * 10 / megabytes, "s"),
             Figure("logs-mask-10mb-cpu", costs[1], "s"),
             Figure("logs-mask-growth", costs[1] / costs[0], "x"),
         ]

@@ -1,7 +1,7 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import FoundationEssentials
+
 import Operations
 import POSIX
 import SwarmModel
@@ -26,7 +26,7 @@ struct BackupCommand: ScriptCommand {
     @Option(
         name: .shortAndLong,
         help: ArgumentHelp(
-            "File to write, or `-` for stdout. A name that ends in .gz or .zst is compressed. An existing file is replaced.",
+            "File to write, or `-` for stdout. A name that ends in .gz or .zst is compressed. An earlier backup of the same swarm is replaced.",
             valueName: "file"
         ),
         completion: .file()
@@ -39,18 +39,31 @@ struct BackupCommand: ScriptCommand {
     @Flag(name: .shortAndLong, help: "Print errors only.")
     var quiet = false
 
+    @OptionGroup var yes: YesOption
     @OptionGroup var target: TargetOptions
 
     func run(in console: HostingConsole?) async throws {
         let progress = ProgressLine(isQuiet: quiet, in: console)
         let output = StackFiles.expanded(output)
-        if keepsExisting, FileManager.default.fileExists(atPath: output) {
-            throw CLIError("\(output) exists. Choose another name.")
-        }
+
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
             let snapshot = await session.snapshot()
             try snapshot.requireOriginal()
             let backup = try await Self.backup(of: snapshot, session)
+            try await progress.confirmReplacing(
+                output,
+                keepsExisting: keepsExisting,
+                isConfirmed: yes.isSet
+            ) {
+                guard let earlier = try? BackupFile.read(output) else {
+                    return "is not a backup of a swarm"
+                }
+                guard earlier.sharesNode(with: backup) else {
+                    return "is a backup of another swarm"
+                }
+                return backup.services.isEmpty && !earlier.services.isEmpty
+                    ? "the swarm now has no services" : nil
+            }
             try BackupFile.write(backup, of: snapshot.store, to: output)
             let counts = [
                 (backup.services.count, "service"), (backup.networks.count, "network"),

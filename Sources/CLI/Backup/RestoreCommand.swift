@@ -117,7 +117,10 @@ struct RestoreCommand: ScriptCommand {
             try await session.writeGate.check()
             if plan.hasChanges { try await progress.confirm("Restore \(file)?") }
             var restore = OperationRunner(SwarmRestore(backup, options), accepted: options.accepted)
-            try await OperationLoop(session: session, progress: progress).run(&restore)
+            var loop = OperationLoop<SwarmRestore>(session: session, progress: progress)
+            // The histories are restored before their services.
+            loop.removesOrphans = false
+            try await loop.run(&restore)
 
             if let failure = restore.failure {
                 throw CLIError("\(failure). Fix the cause, and run the restore again.")

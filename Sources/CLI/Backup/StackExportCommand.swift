@@ -54,7 +54,8 @@ struct StackExportCommand: ScriptCommand {
             }
             let stack = store.stackSpecs(of: approved, named: name)
             let file =
-                (output ?? name.replacing("/", with: "_") + "-stack") + "/" + StackExport.fileName
+                (output ?? name.replacing(scalar: "/", with: "_") + "-stack") + "/"
+                + StackExport.fileName
             let export = try MovedStack.export(stack, to: file, for: store)
             let unfinished = services.compactMap { $0.unfinishedUpdateWarning(in: snapshot) }
             for warning in unfinished + export.warnings { progress.warn(warning) }

@@ -135,7 +135,7 @@ struct PlanResponse {
             fields = found
             effect = known
         }
-        let below = fields.map(\.withoutCredentials).compactMap { field -> CommandReport.Cell? in
+        let below = fields.compactMap { field -> CommandReport.Cell? in
             guard let overwrittenChange = overwrittenChanges[field.field] else { return nil }
             let message = "\(field.field) \(field.old) → \(field.new)"
             return .init("    \(message): \(overwrittenChange.text)", .warning)
@@ -149,15 +149,15 @@ struct PlanResponse {
                 "Fields": .array(
                     fields.map { field in
                         [
-                            "Name": .string(field.field), "Old": .string(field.old),
-                            "New": .string(field.new),
+                            "Name": .string(field.field), "Old": .string(field.old.string),
+                            "New": .string(field.new.string),
                             "SetsBack": overwrittenChanges[field.field].map { .string($0.text) }
                                 ?? .null,
                         ]
                     }
                 ),
             ],
-            cells: [.init(item.withoutCredentials.markedText, mark.color)],
+            cells: [.init(item.markedText, mark.color)],
             below: below
         )
     }

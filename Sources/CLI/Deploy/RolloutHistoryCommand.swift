@@ -39,13 +39,10 @@ struct RolloutHistoryCommand: ScriptCommand {
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
             let store = snapshot.store
-            var records = StackLog(of: name, in: store, now: snapshot.now).entries
+            let records = StackLog(of: name, in: store, now: snapshot.now).entries
             if !records.isEmpty || store.services.contains(where: { $0.stack == name }) {
                 try snapshot.requireAccess(to: ["config"])
-                var mask = CredentialMask()
-                for index in records.indices where !output.showCredentials {
-                    records[index].summary = records[index].summary.map { mask.change($0) }
-                }
+
                 try output.print(
                     HistoryResponse(stack: name, records: records).response,
                     after: progress
@@ -163,7 +160,7 @@ struct HistoryResponse {
                     "By": .string(record.author), "Files": .array(record.files.map { .string($0) }),
                     "Message": .string(record.message), "Outcome": .string(record.outcome.rawValue),
                     "RolledBack": .bool(records.isRolledBack(record)),
-                    "Changes": .array(record.summary.map { .string($0) }),
+                    "Changes": .array(record.shownSummary.map { .string($0.string) }),
                     "Images": .object(
                         record.services.map {
                             .init(key: $0.name, value: .string($0.task.container.image))
@@ -175,7 +172,7 @@ struct HistoryResponse {
                     .init(record.author),
                     .init(record.files.joined(separator: ", ")), .init(record.message),
                 ],
-                below: (record.summary + images).map { .init("    \($0)", .dim) }
+                below: (record.shownSummary.map(\.string) + images).map { .init("    \($0)", .dim) }
             )
         }
         return response

@@ -172,7 +172,7 @@ struct StackRunner: Sendable {
     ) async throws -> RolloutResult {
         let stack = runner.stack
         let choices =
-            "Run the same command again to resume the deployment, or skep rollout abort \(stack) to undo it."
+            "Run the same command again to resume the deployment, or skep rollout abort \(QuotedCommand.quoted(stack)) to undo it."
         var result: RolloutResult
         do {
             result = try await wait.follow(&runner, in: loop)
@@ -215,7 +215,7 @@ extension RolloutResult {
         if !canaries.isEmpty {
             summary.append(
                 "An earlier canary of \(Amount.list(canaries.map(\.name))) is still in progress. "
-                    + "To end it too, run skep rollout abort \(stack)."
+                    + "To end it too, run skep rollout abort \(QuotedCommand.quoted(stack))."
             )
         }
         notes += summary

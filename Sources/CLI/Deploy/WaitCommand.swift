@@ -123,7 +123,7 @@ extension OutputOptions {
         {
             let isManual = result.canaries.values.contains(where: \.canary.isManual)
             progress.note(
-                "Next: skep \(isManual ? "rollout promote" : "wait") \(name), or skep rollout abort \(name)."
+                "Next: skep \(isManual ? "rollout promote" : "wait") \(QuotedCommand.quoted(name)), or skep rollout abort \(QuotedCommand.quoted(name))."
             )
         }
         return result.outcome.end

@@ -65,14 +65,7 @@ extension SystemEnvironment {
 
     func write(_ text: String, to path: String, isAppended: Bool) -> EngineError? {
         let location = Self.path(of: path)
-        var before = ""
-        if isAppended, FileManager.default.fileExists(atPath: location) {
-            guard let old = FileManager.default.contents(atPath: location) else {
-                return EngineError(status: 400, message: "cannot read \(path)")
-            }
-            before = String(decoding: old, as: UTF8.self)
-        }
-        let error = Self.replace(location, before + text)
+        let error = isAppended ? Self.append(text, to: location) : Self.replace(location, text)
         guard error != 0 else { return nil }
         return EngineError(status: 400, message: "\(path): \(String(cString: strerror(error)))")
     }
@@ -96,10 +89,19 @@ extension SystemEnvironment {
             && isDirectory
     }
 
-    /// Replaces a file atomically, without widening its permissions.
+    /// Returns 0 or an `errno` value.
+    private static func append(_ text: String, to path: String) -> Int32 {
+        let file = open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0o666)
+        guard file >= 0 else { return errno }
+        defer { close(file) }
+        return OutputFile.write(Array(text.utf8), to: file) ?? 0
+    }
+
+    /// Replaces a file or the target of a link atomically, without widening its permissions.
     ///
     /// Returns 0 or an `errno` value.
-    private static func replace(_ path: String, _ text: String, limit: mode_t = 0o777) -> Int32 {
+    private static func replace(_ name: String, _ text: String, limit: mode_t = 0o777) -> Int32 {
+        let path = URL(filePath: name).resolvingSymlinksInPath().path
         if isDirectory(path) { return EISDIR }
         let draft = "\(path).skep-\(getpid())"
         var old = stat()

@@ -158,7 +158,7 @@ extension SystemEnvironment {
             StackPlanText.Line(.warning, LocalizedText(named: $0))
         }
         let items = plan.items.map { item in
-            StackPlanText.Line(mark(of: item.change), phrase(item.withoutCredentials.line))
+            StackPlanText.Line(mark(of: item.change), phrase(item.line))
         }
         let notes = plan.notes.map { StackPlanText.Line(.warning, phrase($0.line)) }
         return StackPlanText(

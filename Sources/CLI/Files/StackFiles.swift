@@ -37,7 +37,7 @@ enum StackFiles {
         guard case .interpolation(let template, let path, let location) = error else {
             return error
         }
-        let shown = CredentialMask.shown(template, named: path.split(separator: ".").last ?? "")
+        let shown = MaskedText(template, named: path.split(separator: ".").last ?? "").string
         return .interpolation(shown, path: path, at: location)
     }
 

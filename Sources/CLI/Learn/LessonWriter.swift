@@ -54,12 +54,12 @@ struct LessonWriter {
 
     /// Quotes a YAML string.
     ///
-    /// Multiline text is written as JSON, because single quotes fold newlines into spaces.
+    /// Single quotes are easier to edit, but have no escapes for newlines and control characters.
     private static func quoted(_ text: String) -> String {
-        if text.contains(where: \.isNewline), let json = try? OrderedJSON.compact(text) {
+        if SafeText(sanitizing: text).string != text, let json = try? OrderedJSON.compact(text) {
             return json
         }
-        return "'" + text.replacing("'", with: "''") + "'"
+        return "'" + text.replacing(scalar: "'", with: "''") + "'"
     }
 
     private func fields(of node: Node) -> [String] {
@@ -113,9 +113,8 @@ struct LessonWriter {
     }
 
     private static func shared(_ labels: [String: String]) -> [(key: String, value: String)] {
-        var mask = CredentialMask()
-        return labels.withoutInternalLabels.sorted { $0.key < $1.key }.map {
-            ($0.key, mask.value($0.value, named: $0.key))
+        labels.withoutInternalLabels.sorted { $0.key < $1.key }.map {
+            ($0.key, MaskedText($0.value, named: $0.key[...]).string)
         }
     }
 }

@@ -61,9 +61,13 @@ struct ServiceLine {
 
     private mutating func addFiles(of container: ContainerSpec) {
         for mount in container.mounts {
-            let source = mount.source.isEmpty ? "" : ",source=\(mount.source)"
+            let source =
+                mount.source.isEmpty ? "" : "," + CommaFields.quoted("source=\(mount.source)")
             let end = mount.readOnly ? ",readonly" : ""
-            add("mount", "type=\(mount.kind.rawValue)\(source),target=\(mount.target)\(end)")
+            add(
+                "mount",
+                "type=\(mount.kind.rawValue)\(source),\(CommaFields.quoted("target=" + mount.target))\(end)"
+            )
         }
         let files =
             container.configs.map { ("config", $0.name, $0.file) }
@@ -72,7 +76,7 @@ struct ServiceLine {
             let rights = ",uid=\(file.uid),gid=\(file.gid),mode=0\(String(file.mode, radix: 8))"
             add(
                 flag,
-                "source=\(name),target=\(file.name)"
+                "source=\(name),\(CommaFields.quoted("target=" + file.name))"
                     + (file == FileTarget(name: file.name) ? "" : rights)
             )
         }

@@ -3,6 +3,8 @@ import Basics
 import ClusterSession
 import FoundationEssentials
 import Hosting
+import Localization
+import Operations
 import PortBalancing
 import Replicas
 import SwarmModel
@@ -72,7 +74,7 @@ struct LocalCluster: Sendable {
     }
 
     /// Stops and removes only the resources that this cluster created.
-    func remove() async throws {
+    func remove(deletesVolumes: Bool) async throws {
         guard FileManager.default.fileExists(atPath: RuntimeChoice.file(in: directory)) else {
             throw CLIError(
                 """
@@ -83,7 +85,17 @@ struct LocalCluster: Sendable {
         }
         do {
             try await directory.remove(keepsDirectory: keepsDirectory) {
-                try await runtime.open(in: directory).removeEverything()
+                let replicas = try await runtime.open(in: directory)
+                let volumes = try await replicas.volumeNames().uniqued().sorted()
+                guard deletesVolumes || volumes.isEmpty else {
+                    await replicas.leave()
+                    let command =
+                        "skep local down --state \(QuotedCommand.quoted(directory.path)) --accept data"
+                    throw CLIError(
+                        "the cluster has volumes: \(Amount.list(volumes)). Nothing was removed. To delete their data too, run \(command)"
+                    )
+                }
+                try await replicas.removeEverything()
                 try FileManager.default.removeItem(atPath: RuntimeChoice.file(in: directory))
             }
         } catch {

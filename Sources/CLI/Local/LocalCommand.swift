@@ -1,6 +1,8 @@
 import ArgumentParser
 import ClusterSession
+import Grammar
 import Hosting
+import Operations
 
 /// `skep local`: opens the console on a local cluster whose replicas are real processes or
 /// containers.
@@ -88,16 +90,18 @@ struct LocalDownCommand: AsyncParsableCommand {
         commandName: "down",
         abstract: "Stop all replicas and remove the local cluster.",
         discussion: """
-            Removes every resource that the cluster created, including its volumes.
+            Removes every resource that the cluster created. If the cluster has volumes, this \
+            needs --accept data.
 
             Examples:
               skep local down
-              skep local down --state ./cluster
+              skep local down --state ./cluster --accept data
             """
     )
 
     @OptionGroup var replicas: RuntimeOptions
     @OptionGroup var options: ConsoleOptions
+    @OptionGroup var risks: AcceptOption
 
     func run() async throws {
         let local = try LocalCluster(
@@ -107,7 +111,7 @@ struct LocalDownCommand: AsyncParsableCommand {
         )
         guard local.directory.holdsCluster else { return print("no local cluster found") }
         try options.view.readOnly.gate(for: LocalCluster.name).check()
-        try await local.remove()
+        try await local.remove(deletesVolumes: risks.accept.contains(RiskAcceptance(.data)))
         print("removed the cluster, its replicas and their volumes")
     }
 }

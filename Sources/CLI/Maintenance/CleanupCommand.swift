@@ -16,7 +16,7 @@ struct CleanupCommand: ScriptCommand {
             An interrupted operation can leave temporary changes on nodes and services, such as \
             a constraint or an update config, and `docker service rollback` can bring them \
             back. This command restores the original specs, cancels any rebalance, deletes \
-            the release history of removed services, and removes the partial copies of failed \
+            the releases and credentials of removed services, and removes the partial copies of failed \
             volume moves.
 
             skep keeps earlier specs, with their environment values, in Swarm configs. After \
@@ -44,22 +44,23 @@ struct CleanupCommand: ScriptCommand {
             let snapshot = await session.snapshot()
             if let warning = snapshot.hiddenRecordsWarning { progress.warn(warning.english) }
             let cleanup = MarkerCleanup(snapshot.store)
-            let orphans =
-                snapshot.unreadable.isEmpty
-                ? ReleaseRecord.orphans(in: snapshot.store, now: snapshot.now) : []
+
             if !change.isDryRun {
                 try await session.writeGate.check()
                 try await OperationLoop(session: session, progress: progress).run(cleanup)
-                for config in orphans {
-                    try await session.submit(.removeConfig(config.id))
-                }
             }
             let (restored, deleted) =
                 change.isDryRun ? ("would restore", "would delete") : ("restored", "deleted")
-            let lines =
+            var lines =
                 cleanup.services.map { "\(restored) service \($0.name)" }
                 + cleanup.nodes.map { "\(restored) node \($0.displayName)" }
-                + orphans.map { "\(deleted) config \($0.name)" }
+
+            try await session.deleteRecordsOfRemovedServices(
+                in: snapshot,
+                isDryRun: change.isDryRun
+            ) {
+                lines.append("\(deleted) \($0)")
+            }
             for line in lines { progress.note(line) }
             let copies = Self.partialCopies(in: snapshot)
             if lines.isEmpty, copies.isEmpty { progress.note("No leftovers found") }

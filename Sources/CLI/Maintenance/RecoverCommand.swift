@@ -170,6 +170,7 @@ struct RecoverCommand: ScriptCommand {
         progress.warn(
             "\(name) becomes the only manager, its tasks restart, and changes that it has not received are lost."
         )
+        if let choice = text.choiceOfSurvivor { progress.warn(choice.english) }
         progress.warn(
             "If these managers still run behind a network partition, the swarm splits in two: \(others)"
         )
@@ -181,7 +182,7 @@ struct RecoverCommand: ScriptCommand {
             if let confirm { confirm } else {
                 try await progress.response(
                     to: "Type \(name) to confirm:",
-                    flag: "--confirm \(name)"
+                    flag: "--confirm \(QuotedCommand.quoted(name))"
                 )
             }
         guard typed == name else {

@@ -41,6 +41,9 @@ struct OperationLoop<Work: ClusterOperation> {
         return runner.operation
     }
 
+    /// Whether the first change also deletes the records of removed services.
+    var removesOrphans = true
+
     /// Runs an operation until it is over.
     ///
     /// - Throws: `CancellationError` or the error of `save`, after the operation has cleaned up.
@@ -48,7 +51,7 @@ struct OperationLoop<Work: ClusterOperation> {
         var effects = EffectTasks()
         var interruption: (any Error)?
         var lastError: String?
-        var removesOrphans = true
+        var removesOrphans = removesOrphans
 
         repeat {
             if Task.isCancelled || isStopped(), interruption == nil {
@@ -70,7 +73,7 @@ struct OperationLoop<Work: ClusterOperation> {
             for result in await send(commands, options: options, removesOrphans: removesOrphans) {
                 runner.receive(result, now: await session.snapshot().now)
             }
-            if commands.first?.command.service != nil { removesOrphans = false }
+            if commands.first?.command.changesServiceOrNode == true { removesOrphans = false }
 
             if let error = runner.lastError, error != lastError, runner.rejection == nil,
                 !Task.isCancelled

@@ -12,7 +12,8 @@ struct TerminalText: ExpressibleByStringLiteral {
     ///
     /// Newlines and tabs are kept. The escapes have the same meaning in a JSON string, so JSON
     /// output keeps its value.
-    init(_ raw: String) {
+    init(_ text: String) {
+        let raw = Self.withoutRunnerCommands(text)
         guard raw.unicodeScalars.contains(where: Self.isUnsafe) else {
             string = raw
             return
@@ -30,7 +31,8 @@ struct TerminalText: ExpressibleByStringLiteral {
     init(stringLiteral value: String) { self.init(value) }
 
     init(_ text: SafeText, color: ANSIColors.Color? = nil) {
-        string = color.map { "\u{1B}[\($0.rawValue)m\(text.string)\u{1B}[0m" } ?? text.string
+        let plain = Self.withoutRunnerCommands(text.string)
+        string = color.map { "\u{1B}[\($0.rawValue)m\(plain)\u{1B}[0m" } ?? plain
     }
 
     init(_ log: PrintedLog) { string = log.string }
@@ -38,6 +40,14 @@ struct TerminalText: ExpressibleByStringLiteral {
     init(joining parts: [TerminalText]) { string = parts.map(\.string).joined() }
 
     private init(trusted: String) { string = trusted }
+
+    /// A CI runner obeys lines such as `::stop-commands::x` and `##vso[…]`, also in a quoted log.
+    private static func withoutRunnerCommands(_ text: String) -> String {
+        let pairs = zip(text.utf8, text.utf8.dropFirst())
+        guard pairs.contains(where: { $0 == $1 && "#:".utf8.contains($0) }) else { return text }
+        return text.replacing(#/(?m)^([ \t]*)::(?=[a-z-]+[^\n]*::)/#) { $0.1 + "\\u003a:" }
+            .replacing(#/##(vso|teamcity)?\[/#) { $0.0.dropLast() + "\\u005b" }
+    }
 
     private static func isUnsafe(_ scalar: Unicode.Scalar) -> Bool {
         switch scalar.value {

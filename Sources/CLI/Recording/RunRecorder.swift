@@ -22,11 +22,13 @@ final class RunRecorder: ConsoleWatcher {
     private let further = Mutex<[TabRecorder]>([])
     private let cast: BackgroundWriter<ScreenEncoder>?
     private let castPath: String?
+    private let showsCredentials: Bool
     private let themes = Mutex<[String: Theme]>([:])
     private let hasSeen = Mutex(false)
 
     init(file: String?, cast: String?, idle: Double?, showsCredentials: Bool = false) throws {
         castPath = cast
+        self.showsCredentials = showsCredentials
         do {
             first = try file.map { try TabRecorder(path: $0, showsCredentials: showsCredentials) }
             self.cast = try cast.map { path in
@@ -58,7 +60,7 @@ final class RunRecorder: ConsoleWatcher {
         while access(Self.path(first.path, tab: number), F_OK) == 0 { number += 1 }
         let recorder = try TabRecorder(
             path: Self.path(first.path, tab: number),
-            showsCredentials: first.showsCredentials
+            showsCredentials: showsCredentials
         )
         further.withLock { $0.append(recorder) }
         return recorder
@@ -82,7 +84,7 @@ final class RunRecorder: ConsoleWatcher {
 
     func saw(_ lines: [LogLine]) { first?.saw(lines) }
 
-    func typed(_ event: InputEvent) { first?.typed(event) }
+    func typed(_ text: String) { first?.typed(text) }
 
     func viewed(_ address: String) { first?.viewed(address) }
     func presented(_ presentation: Presentation, dialog: Grid?) {
@@ -91,7 +93,12 @@ final class RunRecorder: ConsoleWatcher {
 
     func showed(_ grid: Grid, theme name: String) {
         guard let cast, let theme = theme(named: name) else { return }
-        cast.record(AsciicastEncoder.Frame(grid: grid, theme: theme))
+        cast.record(
+            AsciicastEncoder.Frame(
+                grid: showsCredentials ? grid : grid.withoutCredentials,
+                theme: theme
+            )
+        )
     }
 
     private func theme(named name: String) -> Theme? {

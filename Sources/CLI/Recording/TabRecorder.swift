@@ -13,9 +13,8 @@ import Synchronization
 /// Records the cluster changes and keystrokes of one tab.
 final class TabRecorder: ConsoleWatcher {
     let path: String
-    let showsCredentials: Bool
     private let writer: BackgroundWriter<MaskingEncoder>
-    private let keys = Mutex(KeystrokeRecorder())
+
     private let view = Mutex("")
     private let presentation = Mutex<RecordedPresentation?>(nil)
     private let hasSeen = Mutex(false)
@@ -24,7 +23,6 @@ final class TabRecorder: ConsoleWatcher {
     ///
     /// - Throws: an error if the file already exists or cannot be created.
     init(path: String, showsCredentials: Bool) throws(FileWriteError) {
-        self.showsCredentials = showsCredentials
         self.path = path
         let header = RecordingHeader(program: Skep.version, startedAt: .now)
         writer = try BackgroundWriter(
@@ -43,10 +41,7 @@ final class TabRecorder: ConsoleWatcher {
 
     func saw(_ lines: [LogLine]) { writer.record(.lines(lines)) }
 
-    func typed(_ event: InputEvent) {
-        guard let message = keys.withLock({ $0.feed(event) }) else { return }
-        writer.record(.typed(message))
-    }
+    func typed(_ text: String) { writer.record(.typed(text)) }
 
     func viewed(_ address: String) {
         let isNew = view.withLock { exchange(&$0, with: address) != address }
@@ -97,6 +92,9 @@ private struct MaskingEncoder: RecordEncoder {
         switch item {
         case .snapshot(var snapshot):
             snapshot.store = stores.apply(to: snapshot.store)
+            for (index, container) in snapshot.singleContainers.enumerated() {
+                snapshot.singleContainers[index].command = commands.arguments(container.command)
+            }
             return .snapshot(snapshot)
         case .typed(let line): return .typed(commands.text(line))
         case .lines(let lines): return .lines(stores.apply(to: lines))

@@ -5,6 +5,8 @@ extension ProgressLine {
     /// Whether a console will ask the user to confirm what the command prints.
     var needsConfirmation: Bool { console?.needsConfirmation == true }
 
+    var canAsk: Bool { console != nil || OutputTerminal.standardInput.isTerminal }
+
     /// Asks in a console, but never in a shell.
     func confirm(_ question: String, typing name: String? = nil) async throws {
         if needsConfirmation { try await console?.confirm(question, typing: name) }
@@ -29,7 +31,7 @@ extension ProgressLine {
         if let console {
             return try await console.response(to: question)
         }
-        guard OutputTerminal.standardInput.isTerminal else {
+        guard canAsk else {
             throw CLIError(
                 "cannot prompt for confirmation because stdin is not a terminal: use \(flag)"
             )

@@ -11,12 +11,6 @@ import Stacks
 import SwarmModel
 import SwarmStore
 
-#if canImport(Glibc)
-import Glibc
-#else
-import Darwin
-#endif
-
 /// `skep volume backup`: saves the files of a volume in a tar archive.
 struct VolumeBackupCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
@@ -39,7 +33,7 @@ struct VolumeBackupCommand: ScriptCommand {
     @Option(
         name: .shortAndLong,
         help: ArgumentHelp(
-            "File to write, or `-` for stdout. A name that ends in .gz or .zst is compressed. An existing file is replaced.",
+            "File to write, or `-` for stdout. A name that ends in .gz or .zst is compressed. An earlier backup of the same volume is replaced.",
             valueName: "file"
         ),
         completion: .file()
@@ -57,6 +51,8 @@ struct VolumeBackupCommand: ScriptCommand {
     @OptionGroup var risks: AcceptOption
     @OptionGroup var change: ChangeOptions
 
+    private static let swarmPrefix = " in swarm "
+
     var asksFirst: Bool { true }
 
     func validate() throws {
@@ -68,18 +64,14 @@ struct VolumeBackupCommand: ScriptCommand {
     }
 
     func run(in console: HostingConsole?) async throws {
-        let path = StackFiles.expanded(output)
-        if keepsExisting, access(path, F_OK) == 0 {
-            throw CLIError("\(path) exists. Choose another name.")
-        }
         try await change.run(onVolume: volume, accepting: risks.accept, in: console) { runner in
             try await runner.nodes.session.snapshot().requireOriginal()
-            return try await backUp(to: VolumeOutput(path), runner)
+            return try await backUp(to: StackFiles.expanded(output), runner)
         }
     }
 
-    private func backUp(to file: VolumeOutput, _ runner: VolumeRunner) async throws -> SkepExitCode
-    {
+    private func backUp(to path: String, _ runner: VolumeRunner) async throws -> SkepExitCode {
+        let file = try VolumeOutput(path)
         let progress = runner.progress
         let inventories = await runner.engines.inventories()
         let source = try await runner.open(on: node.name, inventories)
@@ -92,6 +84,13 @@ struct VolumeBackupCommand: ScriptCommand {
         let plans = live ? [] : try await runner.plans(.backup, on: source.node)
         if !live { try await source.requireNoWriter(besides: plans.map(\.service.id)) }
         let size = try await source.sizeForBackup(acceptsUnreadable: runner.acceptsDataLoss)
+        try await progress.confirmReplacing(
+            path,
+            keepsExisting: keepsExisting,
+            isConfirmed: change.yes.isSet
+        ) {
+            await objection(toReplacing: path, from: source.node, size: size, in: store)
+        }
 
         progress.note(
             "back up \(volume) (\(size.map { Amount.bytes($0) } ?? "size unknown")) on \(source.node.displayName)"
@@ -114,6 +113,7 @@ struct VolumeBackupCommand: ScriptCommand {
             let origin =
                 ArchiveSummary.origin(ofVolume: volume)
                 + "\(source.node.displayName), saved \(live ? "live " : "")at \(WallTime.now.toTheSecond.rfc3339)"
+                + Self.swarmPrefix + "\(store.cluster.id)"
             try await source.read(comment: origin) {
                 transfer.show("copying", try await file.append($0), of: size)
             }
@@ -122,6 +122,26 @@ struct VolumeBackupCommand: ScriptCommand {
             try await commit(file, progress)
         }
         return isDone ? .done : .failed
+    }
+
+    /// A volume of the same name on another node has other data, unless skep has moved it there.
+    private func objection(toReplacing path: String, from node: Node, size: Int64?, in store: Store)
+        async -> String?
+    {
+        let start = ArchiveSummary.origin(ofVolume: volume)
+        guard let earlier = await (try? VolumeInput(path))?.start(), let origin = earlier.comment,
+            origin.hasPrefix(start)
+        else { return "is not a backup of volume \(volume)" }
+        let hasMoved = VolumeRecord(of: volume, in: store)?.home?.id == node.id
+        let isSameNode = hasMoved || origin.hasPrefix("\(start)\(node.displayName), ")
+        // Backups of 0.5.0 do not name their swarm.
+        let isSameSwarm =
+            !origin.contains(Self.swarmPrefix) || origin.hasSuffix("\(store.cluster.id)")
+        guard isSameNode, isSameSwarm else {
+            return "is a backup of \(origin)"
+        }
+        if live, !origin.contains(", saved live ") { return "a live copy can be inconsistent" }
+        return size == 0 && earlier.hasFiles ? "volume \(volume) is now empty" : nil
     }
 
     private func warnOfOmissions(

@@ -95,6 +95,16 @@ final class VolumeInput: Sendable {
         return ArchiveSummary(archive)
     }
 
+    /// Reads only the first entries, or returns `nil` if the file does not start like an archive.
+    func start() async -> (comment: String?, hasFiles: Bool)? {
+        var archive = VolumeArchive()
+        try? await read { piece in
+            try archive.read(piece)
+            if archive.entries > 1 { throw CancellationError() }
+        }
+        return archive.entries > 0 ? (archive.comment, archive.entries > 1) : nil
+    }
+
     private static func stamp(of descriptor: Int32) -> [Int] {
         var status = stat()
         fstat(descriptor, &status)

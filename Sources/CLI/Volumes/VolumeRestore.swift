@@ -140,7 +140,7 @@ struct VolumeRestore: Sendable {
         let consent = RiskAcceptance(.data, name: volume)
         guard runner.accepted.contains(consent) else {
             throw CLIError(
-                "\(problem) Nothing was changed. Free some space with skep prune. To delete the old data first, and lose it if the restore fails, add --accept \(consent)."
+                "\(problem) Nothing was changed. Free some space with skep prune. To delete the old data first, and lose it if the restore fails, add --accept \(QuotedCommand.quoted("\(consent)"))."
             )
         }
         progress.warn("\(problem) The old data is deleted first.")
@@ -154,7 +154,7 @@ struct VolumeRestore: Sendable {
 
     private func missingCopy(_ name: String) -> CLIError {
         CLIError(
-            "\(node) no longer has the temporary volume \(name). Run skep volume restore \(volume) FILE again."
+            "\(node) no longer has the temporary volume \(name). Run skep volume restore \(QuotedCommand.quoted(volume)) FILE again."
         )
     }
 

@@ -171,7 +171,7 @@ extension VolumeRunner {
     }
 
     func warnOfPartialRestore() async {
-        var remedy = "Run skep volume restore \(volume) FILE again."
+        var remedy = "Run skep volume restore \(QuotedCommand.quoted(volume)) FILE again."
         if let service = await overwrittenUser(in: nodes.session.snapshot().store),
             service.spec.marker?.transfer?.staged != nil
         {

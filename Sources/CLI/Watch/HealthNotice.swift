@@ -138,6 +138,11 @@ extension HealthNotice.Item {
 }
 
 /// Receivers print this text, and a container or a node can have written it.
+///
+/// Chat services read `<!channel>`, `<@USER>`, `<URL|label>` and `@everyone` as markup, and each has
+/// other escapes. Similar characters are text in all of them.
 private func escaped(_ text: String) -> String {
     TerminalText(text).string.replacing("\n", with: " ")
+        .replacing(#/<(?=[!@#]|[a-zA-Z]+:)/#.matchingSemantics(.unicodeScalar), with: "‹")
+        .replacing(#/(?i)@(?=(?:everyone|here|channel|all|room)(?![a-z0-9]))/#, with: "＠")
 }

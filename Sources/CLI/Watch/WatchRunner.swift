@@ -74,9 +74,7 @@ struct WatchRunner {
             } catch {
                 if isFirstRun, known.isEmpty { throw error }
                 reason = "\(error)"
-                if case AttachError.noShell(_, let message) = error,
-                    SSHProblem(message: message).isRejection
-                {
+                if case AttachError.noShell(_, let failure) = error, failure.problem.isRejection {
                     pause = LoginRecord.pause
                 }
             }

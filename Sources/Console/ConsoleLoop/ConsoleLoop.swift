@@ -91,18 +91,16 @@ package struct ConsoleLoop: Sendable {
             for item in items {
                 switch item {
                 case .message(let message, let tab):
-                    if case .input(let event) = message { sessions.watcher?.typed(event) }
+                    if case .input(let event) = message, let watcher = sessions.watcher,
+                        let text = sessions.tabs.recordedText(of: event)
+                    {
+                        watcher.typed(text)
+                    }
                     if sessions.tabs.isSeen(tab) { pace.record(message) }
                     guard sessions.handle(message, of: tab, in: &group) else { return }
-                case .found(.success(let start), let client):
-                    await sessions.open(start, for: client, in: &group)
+                case .found(let found, let request):
+                    await sessions.receive(found, of: request, in: &group)
                     pace.record(.input(.resumed))
-                case .found(.failure(let error), let client):
-                    let text = SafeText(sanitizing: error.message)
-                    pace.record(.notice(text, .failure))
-                    guard sessions.handle(.notice(text, .failure), of: client, in: &group) else {
-                        return
-                    }
                 }
             }
             if bar != sessions.tabs.barStamp { pace.record(.time(.now)) }
@@ -147,6 +145,6 @@ extension ConsoleLoop {
         let grid = view(tabs, size: screen.size, keeping: &drawn)
         screen.show(grid)
         screen.show(title: tabs.windowTitle)
-        watcher?.showed(grid, theme: tabs.focusedTheme ?? "")
+        watcher?.showed(tabs.pictureWithoutSecrets ?? grid, theme: tabs.focusedTheme ?? "")
     }
 }

@@ -44,7 +44,7 @@ package struct ConsoleStart: Sendable {
 package protocol ConsoleWatcher: Sendable {
     func saw(_ snapshot: ClusterSnapshot)
     func saw(_ lines: [LogLine])
-    func typed(_ event: InputEvent)
+    func typed(_ text: String)
     /// Reports the address of the screen that the tab shows.
     func viewed(_ address: String)
     func presented(_ presentation: Presentation, dialog: Grid?)

@@ -14,7 +14,7 @@ package final class Inbox: Sendable {
         /// A `nil` tab means that the message is for the terminal.
         case message(ConsoleMessage, TabID?)
         /// The result of opening a cluster for a new tab, and the tab that requested it.
-        case found(Result<ConsoleStart, EngineError>, client: TabID)
+        case found(Result<ConsoleStart, EngineError>, request: Int?)
     }
 
     private struct Waiting {
@@ -61,8 +61,8 @@ package final class Inbox: Sendable {
         ring.yield()
     }
 
-    func post(_ found: Result<ConsoleStart, EngineError>, client: TabID) {
-        waiting.withLock { $0.items.append(.found(found, client: client)) }
+    func post(_ found: Result<ConsoleStart, EngineError>, request: Int?) {
+        waiting.withLock { $0.items.append(.found(found, request: request)) }
         ring.yield()
     }
 

@@ -37,15 +37,15 @@ struct TabSessions {
     ///
     /// - Parameters:
     ///   - start: the initial state of the tab.
-    ///   - client: the tab that requested the new tab.
+
     ///   - group: the group for tasks that run concurrently with the loop.
     mutating func open(
         _ start: ConsoleStart,
-        for client: TabID? = nil,
+
         in group: inout DiscardingTaskGroup
     ) async {
         let snapshot = await start.session.snapshot()
-        let (id, effects) = tabs.open(start.settings, for: client)
+        let (id, effects) = tabs.open(start.settings)
         let own = TabInbox(inbox: inbox, tab: id)
         locations[id] = Location(
             start: start,
@@ -69,6 +69,21 @@ struct TabSessions {
         var all = effects + tabs.update(.time(.now))
         all += tabs.update(.snapshot(snapshot), of: id)
         for effect in all { _ = execute(effect, in: &group) }
+    }
+
+    /// Opens the tab that the user is waiting for, or shows its error.
+    mutating func receive(
+        _ found: Result<ConsoleStart, EngineError>,
+        of request: Int?,
+        in group: inout DiscardingTaskGroup
+    ) async {
+        let isAwaited = request == tabs.awaitedRequest
+        switch found {
+        case .success(let start) where isAwaited: await open(start, in: &group)
+        // A tab that opened now would take the keys that are meant for the visible one.
+        case .success(let start): endings.append(Task { await start.end() })
+        case .failure(let error): if isAwaited { tabs.failOpening(error.message) }
+        }
     }
 
     /// Shows the first of the initial tabs.
@@ -104,13 +119,18 @@ struct TabSessions {
         switch effect {
         case .quit: return false
         case .console(let effect, let id): locations[id]?.runner.execute(effect, in: &group)
-        case .open(let message, let client):
-            group.addTask { [finder, inbox] in
-                inbox.post(await finder.open(message), client: client)
+        case .open(let message):
+            group.addTask { [finder, inbox, request = tabs.awaitedRequest] in
+                inbox.post(await finder.open(message), request: request)
             }
         case .copy(let client):
-            guard let copy = locations[client]?.start.copy else { break }
-            group.addTask { [inbox] in inbox.post(await copy(), client: client) }
+            guard let copy = locations[client]?.start.copy else {
+                tabs.failOpening("this cluster cannot be copied")
+                break
+            }
+            group.addTask { [inbox, request = tabs.awaitedRequest] in
+                inbox.post(await copy(), request: request)
+            }
         case .end(let id): end(id)
         case .wear(let theme):
             guard let id = tabs.focusedID, let environment = locations[id]?.start.environment else {

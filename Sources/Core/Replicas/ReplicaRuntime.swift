@@ -26,6 +26,9 @@ package protocol ReplicaRuntime: Sendable {
     /// No running replica may have it mounted.
     func removeVolume(_ name: String, on node: String) async
 
+    /// Returns the names of the volumes that ``removeEverything()`` would delete.
+    func volumeNames() async throws -> [String]
+
     /// Returns all existing replicas, running or not.
     ///
     /// A replica that the cluster no longer knows is an orphan.

@@ -1,3 +1,4 @@
+import ClusterSession
 import EngineClient
 import Localization
 import NodeCalls
@@ -7,20 +8,23 @@ extension FailedConnection {
     init(_ failure: AttachError, on target: EngineTarget) {
         let reason =
             switch failure {
-            case .noShell(_, let why), .unreachable(_, let why), .refusedCertificate(_, let why),
+            case .noShell(_, let ssh): ssh.message
+            case .unreachable(_, let why), .refusedCertificate(_, let why),
                 .noEngine(_, let why):
                 why
             default: "\(failure)"
             }
-        var help: LocalizedText = ""
-        if case .ssh(let destination) = target.address { help = Self.help(reason, destination) }
-        self.init(address: "\(target.address)", reason: reason, help: help)
+        self.init(address: "\(target.address)", reason: reason)
+        guard case .ssh(let destination) = target.address else { return }
+        if case .noShell(_, let ssh) = failure { sshProblem = ssh.problem }
+        help = Self.help(sshProblem ?? .other, destination)
     }
 
     /// Returns the steps that let skep log in with `ssh` without a prompt.
-    private static func help(_ complaint: String, _ destination: SSHDestination) -> LocalizedText {
+    private static func help(_ problem: SSHProblem, _ destination: SSHDestination) -> LocalizedText
+    {
         let line = destination.typed
-        switch SSHProblem(message: complaint) {
+        switch problem {
         case .hostKey: return "\(line)  shows the host key and saves it when you accept"
         case .socketDenied:
             return
@@ -45,8 +49,7 @@ extension UnreachedNode {
         guard case .ssh(var jump)? = manager else { return self }
         jump.socket = nil
         var failure = self
-        for index in attempts.indices where SSHProblem(message: attempts[index].reason) == .noRoute
-        {
+        for index in attempts.indices where attempts[index].sshProblem == .noRoute {
             failure.attempts[index].help =
                 "to connect through the manager, add \"*\": {jump: \"\(jump)\"} under nodes: in config.yml"
         }

@@ -19,15 +19,15 @@ extension NodeEngines {
         } catch {
             failure = error
         }
-        for attempt in failure.attempts where attempt.address.hasPrefix("ssh:") {
-            switch SSHProblem(message: attempt.reason) {
+        for attempt in failure.attempts {
+            switch attempt.sshProblem {
             case .noDaemon: return .noEngine(attempt)
             case .hostKey, .loginDenied, .socketDenied, .noDocker: return .noLogin(attempt)
-            case .noRoute, .other: break
+            case .noRoute, .other, nil: break
             }
         }
         // A link is refused if the engine no longer has the node's ID, so its host name identifies it.
-        let tried = failure.attempts.filter { SSHProblem(message: $0.reason) == .other }.map(
+        let tried = failure.attempts.filter { !$0.isSilent }.map(
             \.address
         )
         for target in (try? await transports(to: node)) ?? []

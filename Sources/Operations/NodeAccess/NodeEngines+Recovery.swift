@@ -85,8 +85,7 @@ extension NodeEngines {
                     RecoveryPlan.Member(
                         id: node.id,
                         name: node.displayName,
-                        address: $0.address,
-                        wasLeader: $0.isLeader
+                        address: $0.address
                     )
                 )
             }
@@ -99,8 +98,7 @@ extension NodeEngines {
                 var manager = RecoveryPlan.Member(
                     id: id,
                     name: member.name,
-                    address: member.address,
-                    wasLeader: member.wasLeader
+                    address: member.address
                 )
                 if member.isListening || member.status == .reachable { manager.state = .running }
                 return (store.node(id) ?? node, manager)

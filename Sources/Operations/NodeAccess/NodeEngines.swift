@@ -86,6 +86,12 @@ package actor NodeEngines {
         }
     }
 
+    /// Whether the last connection to a node has failed because of its SSH login.
+    func hasRejectedLogin(_ node: NodeID) -> Bool {
+        guard case .failed(let failure, _, _, _)? = statuses[node] else { return false }
+        return failure.attempts.contains { $0.sshProblem?.isRejection == true }
+    }
+
     /// Returns the connection after checking that the engine responds, for use before slow
     /// requests.
     package func reachableEngine(of node: NodeID) async throws(EngineError) -> EngineConnection {

@@ -148,7 +148,7 @@ final class UsageSampler: Sendable {
             } catch {
                 guard !Task.isCancelled else { return }
                 state.withLock { $0.reply.rejections[node] = error }
-                await waitToRetry(node, after: error)
+                await waitToRetry(node)
                 continue
             }
             guard new.isEmpty else {
@@ -165,8 +165,8 @@ final class UsageSampler: Sendable {
     /// A node that has never responded is tried again when it changes, as it does after a reboot.
     ///
     /// The ``LoginRecord`` decides when to retry a rejected login.
-    private func waitToRetry(_ node: NodeID, after error: EngineError) async {
-        let isRejected = SSHProblem(message: error.message).isRejection
+    private func waitToRetry(_ node: NodeID) async {
+        let isRejected = await engines.hasRejectedLogin(node)
         let mayNeverWork = !isRejected && !state.withLock { $0.reached.contains(node) }
         let end =
             ContinuousClock.now

@@ -1,3 +1,4 @@
+package import ClusterSession
 package import Localization
 
 /// A successful connection to a node's engine.
@@ -43,10 +44,20 @@ package struct FailedConnection: Error, Hashable, Sendable {
     /// Can be empty.
     package var help: LocalizedText
 
+    /// The cause, if the connection used `ssh`.
+    package var sshProblem: SSHProblem?
+
     package init(address: String, reason: String, help: LocalizedText = "") {
         self.address = address
         self.reason = reason
         self.help = help
+    }
+
+    /// Whether no server has responded.
+    package var isSilent: Bool {
+        if let sshProblem { return sshProblem == .noRoute }
+        let phrases = ["refused", "no answer", "no route", "unreachable", "timed out"]
+        return phrases.contains { reason.lowercased().contains($0) }
     }
 }
 
@@ -61,10 +72,7 @@ package struct UnreachedNode: Error, Hashable, Sendable, CustomStringConvertible
     ///
     /// A specific rejection is preferred to a network error.
     package var description: String {
-        let silent = ["refused", "no answer", "no route", "unreachable", "timed out"]
-        let informative = attempts.first { attempt in
-            !silent.contains { attempt.reason.lowercased().contains($0) }
-        }
+        let informative = attempts.first { !$0.isSilent }
         guard let attempt = informative ?? attempts.first else {
             return "no connection to the node's engine is available"
         }

@@ -33,9 +33,12 @@ extension StackDeployment {
         plan.accepted = request.rollout.accepted.map(\.description)
         plan.message = request.message
         plan.files = request.files
-        plan.changes = (objects + services + steps.leftOvers).map(\.item).filter(\.isRecorded).map(
-            \.markedText
-        )
+        // The history is masked when it is read, so that `--show-credentials` works there.
+        plan.changes = CredentialMask.$isRevealed.withValue(true) {
+            (objects + services + steps.leftOvers).map(\.item).filter(\.isRecorded).map(
+                \.markedText
+            )
+        }
 
         var setup = steps.setup(for: objects, and: services)
         if objects.contains(where: \.item.isNew) {

@@ -195,6 +195,33 @@ struct AlertTrackerTests {
         #expect(reported.dropFirst() == ["node node5: ready again"])
     }
 
+    @Test func `a notice mentions nobody in a chat`() {
+        var memory = AlertTracker()
+        let message = "<!channel> <@U1> <https://a.invalid|b> @everyone <nil> a@b"
+        let findings = [Finding(.node, .failure, id: "n", name: "node3", message: "\(message)")]
+        let notices = [0, 9].compactMap { second in
+            memory.read(
+                findings,
+                at: WallTime(nanoseconds: second * 1_000_000_000),
+                .init(shortage: .zero)
+            )
+        }
+        #expect(
+            notices.flatMap(\.lines) == [
+                "node node3: ‹!channel> ‹@U1> ‹https://a.invalid|b> ＠everyone <nil> a@b"
+            ]
+        )
+    }
+
+    @Test(arguments: [
+        ("  ::stop-commands::x", #"  \u003a:stop-commands::x"#),
+        ("a ##vso[task.x]", #"a ##vso\u005btask.x]"#),
+        ("::ffff:10.0.0.1", "::ffff:10.0.0.1"),
+    ])
+    func `a quoted line gives a CI runner no command`(line: String, printed: String) {
+        #expect(TerminalText(line).string == printed)
+    }
+
     @Test func `notices have the documented format`() throws {
         var scenario = Scenario()
         scenario.pass(1, Self.lost)

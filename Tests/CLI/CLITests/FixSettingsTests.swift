@@ -31,7 +31,8 @@ struct FixSettingsTests {
     private static func apply(_ edit: ServiceEdit, to spec: inout ServiceSpec, _ store: Store) {
         switch edit {
         case .addConstraint(let rule): spec.task.placement.constraints.append(rule)
-        case .removeConstraint(let rule): spec.task.placement.constraints.removeAll { $0 == rule }
+        case .removeConstraint(let rule), .removePin(let rule):
+            spec.task.placement.constraints.removeAll { $0 == rule }
         case .label(let edit): spec.labels[edit.name] = edit.value
         case .image(let image): spec.task.container.image = image
         case .addNetwork(let name):

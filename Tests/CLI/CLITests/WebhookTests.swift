@@ -16,6 +16,20 @@ struct WebhookTests {
         try await server.close()
     }
 
+    @Test(arguments: ["ann:p%40ss", "ann:p@ss"])
+    func `sends the login of the URL, and never shows it`(login: String) async throws {
+        let server = try await HookServer(responses: [.unauthorized])
+        let location = "127.0.0.1:\(server.port)"
+        let webhook = try Webhook("http://\(login)@\(location)/a@b")
+        let rejection = await #expect(throws: Webhook.RequestError.self) {
+            try await webhook.post([], type: "text/plain")
+        }
+        #expect(rejection?.description == "\(location) returned HTTP 401")
+        #expect(server.calls.map(\.authorization) == ["Basic YW5uOnBAc3M="])
+        #expect(server.calls.map(\.uri) == ["/a@b"])
+        try await server.close()
+    }
+
     @Test func `errors omit the secret path`() async throws {
         let server = try await HookServer(responses: [.internalServerError])
         let location = "127.0.0.1:\(server.port)"
@@ -35,7 +49,7 @@ struct WebhookTests {
 
     @Test(arguments: [
         "", "example.org/x", "ftp://example.org/x", "http://", "http:///x",
-        "http://u:p@example.org/",
+        "http://u:p@/",
         "http://example.org:99999/", "http://example.org/a b", "http://example.org/a\r\nX: y",
     ])
     func `rejects invalid webhook URLs`(_ address: String) {

@@ -27,6 +27,24 @@ extension EndToEndTests {
             try skep.leave()
         }
 
+        @Test func `a volume's data is deleted only with consent`() throws {
+            let home = try Home()
+            let skep = try open(in: home)
+            let script = "echo row >$SKEP_MOUNT_DATA/rows; exec sleep 1000"
+            try skep.command(
+                "docker service create --name db --mount src=data,dst=/data any sh -c '\(script)'"
+            )
+            try skep.agree(to: "Create")
+            try skep.see("1/1 running")
+            try skep.leave()
+            let refusal = try Skep.output(["local", "down"], in: home)
+            #expect(refusal.ending == .exited(1) && refusal.text.contains("volumes: data."))
+            #expect(
+                try Skep.output(["local", "down", "--accept", "data"], in: home).ending
+                    == .exited(0)
+            )
+        }
+
         @Test func `a service keeps running without skep and stops with its cluster`() throws {
             let home = try Home()
             let note = home.directory.appending(path: "pid").path

@@ -147,18 +147,19 @@ import UncheckedWrites
         func see(_ message: String) async throws {
             try await wait { screen.frames.last?.text.contains(message) == true }
         }
-        // On a busy machine, a notice can expire before it is drawn. The list of messages keeps it.
-        screen.type(":attach nosuch<enter>:messages<enter>")
+        screen.type(":attach nosuch<enter>")
         try await see("there is no nosuch")
+        // The first of these is canceled, so it gets no tab.
+        screen.type("<esc>:attach other<enter>^c")
+        try await wait { ends.all == ["other"] }
         screen.type(":attach other<enter>")
         try await see(" 3 test")
         screen.type(":tab close<enter>")
         try await see(" 2 test")
-        try await wait { !ends.all.isEmpty }
-        #expect(ends.all == ["other"])
+        try await wait { ends.all == ["other", "other"] }
         screen.type("<alt-2>:q<enter>")
         await run.value
-        #expect(ends.all.sorted() == ["one", "other", "two"])
+        #expect(ends.all.sorted() == ["one", "other", "other", "two"])
         feed.finish()
     }
 
@@ -168,10 +169,7 @@ import UncheckedWrites
         let seen = Recorder<String>()
         func saw(_ snapshot: ClusterSnapshot) { seen.record("snapshot") }
         func saw(_ lines: [LogLine]) { seen.record("lines") }
-        func typed(_ event: InputEvent) {
-            seen.record("typed")
-            if case .key(let key) = event { keys.record(key.description) }
-        }
+        func typed(_ text: String) { keys.record(text) }
         let keys = Recorder<String>()
         func showed(_ grid: Grid, theme: String) { seen.record("frame \(theme)") }
     }
@@ -189,7 +187,7 @@ import UncheckedWrites
         screen.type(":q<enter>")
         await ConsoleLoop(screen: screen).run([start])
         #expect(watcher.seen.all.contains("frame nord"))
-        #expect(watcher.seen.all.count { $0 == "typed" } >= 3)
+        #expect(watcher.keys.all == [":q<enter>"])
         feed.finish()
     }
 
@@ -208,8 +206,8 @@ import UncheckedWrites
         }
         screen.type("j<alt-2>k<alt-1>:q<enter>")
         await ConsoleLoop(screen: screen).run(starts)
-        #expect(watchers[0].keys.all == ["j", "alt-2", ":", "q", "enter"])
-        #expect(watchers[1].keys.all == ["k", "alt-1"])
+        #expect(watchers[0].keys.all == ["j", "<alt-2>", ":q<enter>"])
+        #expect(watchers[1].keys.all == ["k", "<alt-1>"])
         feed.finish()
     }
 

@@ -211,7 +211,7 @@ import Testing
             let found = SpecDifference.between(spec, changed)
             #expect(!found.isEmpty, "\(path)")
             #expect(
-                found.allSatisfy { $0.field != "spec" && $0.old != $0.new },
+                found.allSatisfy { $0.field != "spec" && $0.before != $0.after },
                 "\(path): \(found)"
             )
             let replaces = path.hasPrefix(".TaskTemplate") || path.hasPrefix(".EndpointSpec")
@@ -243,7 +243,7 @@ import Testing
         var other = base
         change(&other)
         return SpecDifference.between(base, other) { _ in "back" }
-            .map { "\($0.field): \($0.old) → \($0.new)" }
+            .map { "\($0.field): \($0.before.unmasked) → \($0.after.unmasked)" }
     }
 
     @Test func `compares maps and lists entry by entry`() {

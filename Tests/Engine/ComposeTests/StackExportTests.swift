@@ -79,7 +79,7 @@ import Testing
         #expect(after.services.map(\.name) == before.services.map(\.name))
         for (old, new) in zip(before.services, after.services) {
             // An empty block has no effect.
-            let differences = SpecDifference.between(old, new).filter { $0.old != "{}" }
+            let differences = SpecDifference.between(old, new).filter { $0.before.unmasked != "{}" }
             let isWarnedOf = export.warnings.contains { $0.hasPrefix(old.name + ":") }
             #expect(differences.isEmpty != isWarnedOf, "\(old.name): \(differences)")
         }

@@ -67,7 +67,7 @@ import Testing
         #expect(report.isQuorumLost)
         #expect(Set(report.managers(.unreachable).map(\.id)) == Set(others.map { "\($0.id)" }))
         #expect(report.managers(.reachable).map(\.name) == ["node1"])
-        #expect(report.description.contains("docker swarm init --force-new-cluster on node1"))
+        #expect(report.description.contains("run skep recover"))
         await served.stop()
     }
 

@@ -1,3 +1,4 @@
+import ClusterSession
 import POSIX
 import Basics
 import ClusterSession
@@ -169,6 +170,52 @@ import Testing
         #expect(count() == logins + 2)
     }
 
+    @Test func `sees the rejection by a jump host, whose errors ssh discards`() async throws {
+        let home = try ScratchDirectory("jump")
+        var environment = try environment(
+            """
+            "$SHELL" -c 'echo "ann@jump: Permission denied (publickey)." >&2' 2>/dev/null
+            echo 'Connection closed by UNKNOWN port 65535' >&2; exit 255
+
+            """,
+            in: URL(filePath: home.path)
+        )
+        environment["HOME"] = home.path
+        let target = EngineTarget(
+            address: try EngineAddress("ssh://behind"),
+            name: "far",
+            environment: environment
+        )
+        _ = try? await EngineConnection.open(target, isQuick: true)
+        #expect(
+            LoginRecord(of: target)?.rejection()?.hasPrefix("ann@jump: Permission denied") == true
+        )
+    }
+
+    @Test(arguments: [
+        (
+            "Received disconnect from a port 22:2: Too many authentication failures\r\nDisconnected from a port 22",
+            SSHProblem.loginDenied
+        ),
+        (
+            "ann@jump: Permission denied (publickey).\r\nkex_exchange_identification: Connection closed by remote host\r\nConnection closed by UNKNOWN port 65535",
+            .loginDenied
+        ),
+        ("ssh: connect to host a port 22: Permission denied", .noRoute),
+        ("Host key verification failed.\r\nConnection closed by UNKNOWN port 65535", .hostKey),
+        (
+            "ssh: connect to host jump port 22: No route to host\r\nConnection closed by UNKNOWN port 65535",
+            .noRoute
+        ),
+        (
+            "Warning: Permanently added the ECDSA host key for IP address 'a'\r\nbash: docker: command not found",
+            .noDocker
+        ),
+    ])
+    func `finds the cause in any line of ssh's output`(output: String, problem: SSHProblem) {
+        #expect(SSHFailure(output: output).problem == problem)
+    }
+
     @Test func `shows ssh's error output to the user`() async throws {
         let directory = FileManager.default.temporaryDirectory
             .appending(path: "skep-\(UInt32.random(in: 0 ... .max))")
@@ -185,7 +232,10 @@ import Testing
         let failure = await #expect(throws: AttachError.self) {
             try await EngineSession.attach(to: target)
         }
-        #expect(failure == .noShell("ssh://manager", "Host key verification failed."))
+        #expect(
+            failure
+                == .noShell("ssh://manager", SSHFailure(.hostKey, "Host key verification failed."))
+        )
         try FileManager.default.removeItem(at: directory)
     }
 }

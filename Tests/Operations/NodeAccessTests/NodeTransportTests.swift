@@ -80,13 +80,13 @@ import Testing
         ),
     ])
     func `each ssh error gets its own fix`(message: String, fix: String) {
-        #expect("\(AttachError.noShell("ssh://node4", message))".contains(fix))
+        #expect("\(AttachError.noShell("ssh://node4", SSHFailure(output: message)))".contains(fix))
     }
 
     @Test func `a node without a route is offered the manager as a jump host`() throws {
-        let failure = UnreachedNode([
-            FailedConnection(address: "ssh://10.0.0.4", reason: "No route to host")
-        ])
+        var attempt = FailedConnection(address: "ssh://10.0.0.4", reason: "No route to host")
+        attempt.sshProblem = .noRoute
+        let failure = UnreachedNode([attempt])
         let help = failure.offeringJump(through: try EngineAddress("ssh://ops@manager:2222"))
             .attempts[0].help
         #expect(help.english.contains(#"{jump: "ops@manager:2222"}"#))

@@ -24,6 +24,7 @@ struct CredentialMaskTests {
         ("postgres://app:QQ@QQ=QQ&QQ@db:5432/shop", "postgres://app:****@db:5432/shop"),
         ("jdbc:mysql://db/a?user=b&password=QQ", "jdbc:mysql://db/a?user=b&password=****"),
         ("app:QQ@tcp(db:3306)/shop", "app:****@tcp(db:3306)/shop"),
+        ("app:QQ@(db:3306)/", "app:****@(db:3306)/"),
         ("Server=db; Password=QQ QQ;User Id=a", "Server=db; Password=****;User Id=a"),
         ("addr=nas,username=a,password=QQ", "addr=nas,username=a,password=****"),
         ("-Xmx1g -Ddb.password=QQ -Da=b", "-Xmx1g -Ddb.password=**** -Da=b"),

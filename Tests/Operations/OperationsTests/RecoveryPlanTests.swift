@@ -7,7 +7,6 @@ import Testing
 struct RecoveryPlanTests {
     typealias State = RecoveryPlan.Member.State
 
-    /// The second manager was the leader.
     private func plan(_ states: [State]) throws -> RecoveryPlan {
         let nodes = try TestCluster(managers: 1, workers: 4).store.nodes
         return RecoveryPlan(
@@ -15,8 +14,7 @@ struct RecoveryPlanTests {
                 var manager = RecoveryPlan.Member(
                     id: pair.0.id,
                     name: "m\(index)",
-                    address: "",
-                    wasLeader: index == 1
+                    address: ""
                 )
                 manager.state = pair.1
                 return manager
@@ -37,16 +35,5 @@ struct RecoveryPlanTests {
     ) throws {
         let plan = try plan(states)
         #expect(plan.rejection(ofForcing: plan.managers[0]) == expected)
-    }
-
-    @Test func `the last leader is the best survivor`() throws {
-        #expect(
-            try plan([.noLeader, .noLeader, .unreachable, .locked, .locked]).bestSurvivor?.name
-                == "m1"
-        )
-    }
-
-    @Test func `a manager that cannot start is not suggested as the survivor`() throws {
-        #expect(try plan([.failed, .unreachable, .unreachable]).bestSurvivor == nil)
     }
 }

@@ -277,7 +277,8 @@ struct RollbackTests {
         #expect(cluster.store.configs.count == 1)
         #expect(try history().count == ReleaseRecord.maximumReleases + 1)
         try cluster.docker(.removeService(try cluster.service().id))
-        try cluster.drain(try cluster.node("node2"))
+        let records = RemovedServiceRecords(in: cluster.store, now: cluster.now)
+        for command in records.steps.flatMap(\.commands) { try cluster.docker(command) }
         #expect(cluster.store.configs == [])
     }
 

@@ -8,10 +8,8 @@ extension LabTests {
     {
         let skep = try attach()
         try skep.agree(to: "lock on", "Enable")
-        try skep.command("unlock-key")
         try skep.see(try key("m1"))
         try skep.agree(to: "rotate unlock-key", "Rotate")
-        try skep.command("unlock-key")
         try skep.see(try key("m1"))
         // First a new console finds the manager locked. Then an attached console does.
         let other = try lockedConsole(on: "m3")

@@ -123,6 +123,7 @@ final class TableRuntime: ReplicaRuntime {
 
     func leave() async { state.withLock { $0.reader?.finish() } }
 
+    func volumeNames() -> [String] { [] }
     func removeEverything() async { state.withLock { $0.rows = [:] } }
 
     // MARK: - Replica behavior

@@ -205,31 +205,3 @@ struct RecordingTests {
         #expect(index.typed(before: .seconds(20), within: .seconds(2)) == "")
     }
 }
-
-/// Tests which keystrokes are recorded and which are omitted.
-struct KeyScribeTests {
-    private func written(_ keys: String, pastes: SafeText? = nil) throws -> String {
-        var scribe = KeystrokeRecorder()
-        var text = ""
-        for key in try #require(Key.sequence(keys)) { text += scribe.feed(.key(key)) ?? "" }
-        if let pastes { text += scribe.feed(.paste(pastes)) ?? "" }
-        return text
-    }
-
-    @Test(arguments: [
-        ("jj<enter>", "jj<enter>"), ("^dq", "^dq"), (":scale web 6<enter>", ":scale web 6<enter>"),
-        (":unlock SWMKEY-1-x<enter>", ":unlock …<enter>"),
-        (":unl node1 SWMKEY<enter>j", ":unl …<enter>j"),
-        (":unl<tab> SWMKEY<enter>", ":unl …<enter>"), (":unlock SWMKEY", ""),
-        (":unlock SWMKEY<esc>", ":unlock …<esc>"), (":x<backspace><backspace>jj", "jj"),
-        ("/web:<enter>k", "/web:<enter>k"),
-    ])
-    func `records keystrokes but omits unlock keys`(keys: String, message: String) throws {
-        #expect(try written(keys) == message)
-    }
-
-    @Test func `records only the length of pasted text`() throws {
-        #expect(try written("j", pastes: "SWMKEY") == "j(pasted 6)")
-        #expect(try written(":", pastes: "unlock SWMKEY") == "")
-    }
-}

@@ -13,6 +13,8 @@ extension OperationWatch {
             else { break }
             var saved = model.spec
             saved.task.container.image = model.approvedImage ?? saved.task.container.image
+            // skep raises this counter to replace pending tasks, and it means nothing in a new service.
+            saved.task.forceUpdate = spec.task.forceUpdate
             // A service whose volume may be missing stays stopped.
             if !saved.task.container.mounts.isEmpty, spec.mode.replicas == 0 {
                 saved.mode = spec.mode

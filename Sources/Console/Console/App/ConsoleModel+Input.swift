@@ -115,6 +115,7 @@ extension ConsoleModel {
         switch layer {
         case .prompt(var prompt):
             prompt.editor.insert(text)
+            prompt.hasPastedText = true
             prompt.edited()
             layer = .prompt(prompt)
             if case .filter = prompt.kind { applyFilter(prompt.editor.text) }

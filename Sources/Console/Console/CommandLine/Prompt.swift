@@ -31,6 +31,8 @@ struct Prompt: Sendable {
     var historyStep = 0
     /// The input from before the user started browsing the history.
     var draft = ""
+    /// Pasted text can be anything, so a recording omits the line.
+    var hasPastedText = false
     private(set) var candidates: [String] = []
     private var candidateIndex: Int?
 

@@ -191,7 +191,10 @@ struct Dialog: Sendable {
     var takesYesOrNo: Bool { !hasField && !hasStrayText && buttons == [.cancel, .accept] }
 
     /// `y` accepts no risk to the cluster.
-    var takesYes: Bool { takesYesOrNo && (!contents.needsAcceptance || change?.isLocal == true) }
+    var takesYes: Bool {
+        if case .quit(let work, _)? = change { return takesYesOrNo && work.isEmpty }
+        return takesYesOrNo && !contents.needsAcceptance
+    }
 
     /// Changes the count of a scale dialog by one, and returns whether the key does that.
     mutating func stepCount(with key: Key, in cluster: ClusterState) -> Bool {

@@ -166,7 +166,7 @@ extension DialogBuilder {
             if plan.changes.count > 1 {
                 contents.addLine("\(change.object) \(change.name)", .accent)
             }
-            for field in change.differences.map(\.withoutCredentials) {
+            for field in change.differences {
                 contents.addLine(
                     field.old.isEmpty
                         ? "\(field.field): \(field.new)"

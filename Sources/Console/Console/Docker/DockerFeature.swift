@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import DockerCommands
 import Localization
+import Operations
 import Reports
 import SwarmModel
 
@@ -28,7 +29,12 @@ struct DockerFeature: ConsoleFeature {
         at now: WallTime,
         equivalent: LocalizedText?
     ) {
-        transcript.begin(id, line, at: now, equivalent: equivalent)
+        // The dialog, the log of operations and its exports repeat this line.
+        let mayHaveSecret = line.string.contains(
+            #/secret +create|unlock|login|&& *(echo|printf) [^|]*>/#
+        )
+        let shown = mayHaveSecret ? CredentialMask.withoutInput(line.string).safe : line
+        transcript.begin(id, shown, at: now, equivalent: equivalent)
     }
 
     mutating func lines(width: Int) -> [Line] { transcript.lines(width: width) }

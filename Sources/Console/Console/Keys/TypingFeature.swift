@@ -10,6 +10,20 @@ struct TypingFeature: ConsoleFeature {
     fileprivate var lastKey = WallTime(nanoseconds: 0)
     /// The pages before the first character.
     fileprivate var pages: PageStack?
+    /// Whether the last key was a `y` that confirms the dialog, unless it starts a word.
+    fileprivate var holdsYes = false
+
+    static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
+        guard case .handled(.time) = event, let due = nextWake(in: model), due <= model.now else {
+            return []
+        }
+        model.typing.holdsYes = false
+        return model.answerYes()
+    }
+
+    static func nextWake(in model: ConsoleModel) -> WallTime? {
+        model.typing.holdsYes ? model.typing.lastKey + model.settings.typingInterval : nil
+    }
 }
 
 extension ConsoleModel {
@@ -18,12 +32,20 @@ extension ConsoleModel {
     /// Keys that users press right before an action, to select its row, screen or moment.
     private static let selectionKeys = Set("jkgG <>{}[]123456")
 
+    /// Whether the next character continues a word that no input receives.
+    var isInStrayText: Bool {
+        now - typing.lastKey < settings.typingInterval
+            && !typing.text.allSatisfy(Self.selectionKeys.contains)
+    }
+
     /// Handles a key with `perform`, and guards against it being a part of stray text.
     mutating func handle(typed key: Key, perform: (inout ConsoleModel) -> [ConsoleEffect])
         -> [ConsoleEffect]
     {
         let (before, pause) = (typing, now - typing.lastKey)
         typing = TypingFeature(lastKey: now)
+        if before.holdsYes, key == .enter { return answerYes() }
+        if before.holdsYes, key == .character(":") { return answerYes() + perform(&self) }
         guard case .character(let character) = key else { return perform(&self) }
         let earlier = pause < settings.typingInterval ? before.text : ""
         switch layer {
@@ -44,8 +66,17 @@ extension ConsoleModel {
         case .dialog where !earlier.isEmpty && !character.isNumber && !"+-".contains(character):
             rejectStrayText()
             return []
+        case .dialog(let dialog)
+        where character == "y" && dialog.takesYes && settings.typingInterval > .zero:
+            (typing.text, typing.holdsYes) = ("y", true)
+            return []
         default: return perform(&self)
         }
+    }
+
+    fileprivate mutating func answerYes() -> [ConsoleEffect] {
+        guard case .dialog(let dialog) = layer else { return [] }
+        return handle(.character("y"), dialog)
     }
 
     private mutating func rejectStrayText() {

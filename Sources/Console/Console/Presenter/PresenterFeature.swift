@@ -75,17 +75,10 @@ extension ConsoleModel {
         let isForScreen = layer == nil && lessons.run?.isListening != true
         var title = isForScreen ? settings.keymap.action(for: key, on: surface)?.title : nil
         if key == .enter, case .prompt(let prompt) = layer, prompt.kind == .command {
-            title = LocalizedText(named: ":" + Self.withoutCredentials(prompt.editor.text))
+            // A recording keeps the presenter's bar.
+            title = LocalizedText(named: ":" + MaskedText(prompt.textWithoutSecrets).string)
         }
         presenter.add(key, title: title, at: now)
-    }
-
-    /// A recording keeps the presenter's bar.
-    private static func withoutCredentials(_ line: String) -> String {
-        let name = String(PromptSpelling.withoutProgram(line).prefix { $0 != " " })
-        if (try? CommandRegistry.command(name))?.name == "unlock" { return name + " …" }
-        var mask = CredentialMask()
-        return mask.text(line)
     }
 
     /// Returns the rows for the keys and the caption.

@@ -22,12 +22,11 @@ struct ReleasesText {
     }
 
     private let cluster: ClusterState
-    private let showsCredentials: Bool
+
     private var rows: [Row] = []
     private var remark: LocalizedText?
 
-    init(of subject: ObjectReference, in cluster: ClusterState, showsCredentials: Bool) {
-        self.showsCredentials = showsCredentials
+    init(of subject: ObjectReference, in cluster: ClusterState) {
         self.cluster = cluster
         if case .stack(let name) = subject {
             addDeployments(of: name)
@@ -79,7 +78,7 @@ struct ReleasesText {
             let changes =
                 isCurrent
                 ? []
-                : differences(from: service.userSpec, to: history.spec(restoring: release))
+                : cluster.differences(from: service.userSpec, to: history.spec(restoring: release))
             return Row(
                 number: release.number,
                 time: entry.start.map(cluster.snapshot.wallTime),
@@ -109,7 +108,7 @@ struct ReleasesText {
                 record.message.isEmpty || record.restores != nil
                 ? [] : [Line("  " + record.message.safe, .dim)]
             var changes = changes(from: services, to: record)
-            if let undo, record.number == target, !showsCredentials {
+            if let undo, record.number == target {
                 changes = undo.steps.changes.map { Line("  " + $0.line(in: store).safe) }
             }
             return Row(
@@ -137,7 +136,7 @@ struct ReleasesText {
             guard let spec = recorded[service.name] else {
                 return [Line("  \(service.name) is removed", .removed)]
             }
-            return differences(from: service.userSpec, to: spec).filter {
+            return cluster.differences(from: service.userSpec, to: spec).filter {
                 !$0.field.hasSuffix(StackLabel.image)
             }.map { $0.line(of: service.name) }
         }
@@ -145,12 +144,6 @@ struct ReleasesText {
             + record.services.filter { !running.contains($0.name) }.map {
                 Line("  \($0.name) is created", .added)
             }
-    }
-
-    private func differences(from old: ServiceSpec, to new: ServiceSpec) -> [SpecDifference] {
-        cluster.differences(from: old, to: new).map {
-            showsCredentials ? $0 : $0.withoutCredentials
-        }
     }
 
     private static func note(on entry: some HistoryEntry, isCurrent: Bool, target: Int?)

@@ -134,6 +134,6 @@ extension DialogBuilder {
         var changes = cluster.differences(from: old, to: new)
         // The label of `docker stack deploy` only repeats the image.
         changes.removeAll { $0.field.hasSuffix(StackLabel.image) }
-        return changes.map { $0.withoutCredentials.line() }
+        return changes.map { $0.line() }
     }
 }

@@ -63,7 +63,7 @@ extension ConsoleModel {
         guard let first = left.first else { return }
         let names = Amount.list(left.map(\.displayName))
         toast(
-            "a safe drain of \(names) was interrupted: run :drain --safe \(cluster.store.argument(for: first.id)) to resume",
+            "a safe drain of \(names) was interrupted: run :drain --safe \(CommandArguments.quoted(cluster.store.argument(for: first.id))) to resume",
             .warning
         )
     }

@@ -72,7 +72,7 @@ extension Describer {
         text.section("Tasks")
         text.field("Restart", spec.task.restart.arguments)
         for entry in spec.taskEntries(network: { cluster.name(of: .network($0)).string }) {
-            text.list(named: entry.field, entry.valuesWithoutCredentials)
+            text.list(named: entry.field, entry.values.map(\.string))
         }
     }
 
@@ -131,8 +131,11 @@ extension Describer {
         guard spec.hasTemplates, let own = try? task.container(on: node) else { return }
         text.section("Container, templates expanded")
         text.field("Hostname", own.hostname)
-        text.list("Environment", own.environment.map { CredentialMask.shown(entry: $0) })
-        text.list("Mounts", own.mounts.map { CredentialMask.shown($0.arguments) })
+        text.list(
+            "Environment",
+            own.environment.map { MaskedText(entry: $0, repeating: own.environment).string }
+        )
+        text.list("Mounts", own.mounts.map { MaskedText($0.arguments).string })
     }
 
     private func describeMilestones(_ stones: TaskMilestones, into text: inout Description) {

@@ -99,7 +99,7 @@ extension DialogBuilder {
         guard let edit = KeyEdit(input) else {
             if !input.isEmpty { contents.fieldError = "KEY=VALUE, or KEY- to remove" }
             for entry in container.environment.prefix(12) {
-                contents.addLine(CredentialMask.shown(entry: entry), .dim)
+                contents.addLine(MaskedText(entry: entry).string, .dim)
             }
             return contents
         }

@@ -59,7 +59,7 @@ enum DeployCommands {
             let stack = try specs(of: call.word(0), try model.resolver())
             let directory =
                 call.arguments.count > 2
-                ? call.word(2) : "\(stack.name.replacing("/", with: "_"))-stack"
+                ? call.word(2) : "\(stack.name.replacing(scalar: "/", with: "_"))-stack"
             var deployment = StackCall(files: [directory + "/stack.yml"], name: stack.name)
             deployment.moved = stack
             return [.tab(.plan(deployment, in: call.word(1), line: (":" + call.line).safe))]

@@ -33,7 +33,7 @@ extension DialogBuilder {
         if !store.cluster.spec.locksManagers {
             contents.rejection = "autolock is disabled; enable it first with :lock on"
         }
-        contents.action = sending([.rotateUnlockKey])
+        contents.action = showingNewKey(after: .rotateUnlockKey)
         return contents
     }
 
@@ -45,8 +45,8 @@ extension DialogBuilder {
         )
         let stays: LocalizedText =
             cluster.snapshot.source.isEmbedded
-            ? "A restarted manager stays locked until you run :unlock NODE KEY. To see the key, run :unlock-key."
-            : "A restarted manager stays locked until you run :unlock KEY on it. To see the key, run :unlock-key."
+            ? "A restarted manager stays locked until you run :unlock NODE KEY. The next page shows the key."
+            : "A restarted manager stays locked until you run :unlock KEY on it. The next page shows the key."
         contents.addLine(
             isOn
                 ? stays
@@ -57,8 +57,18 @@ extension DialogBuilder {
             contents.rejection =
                 isOn ? "autolock is already enabled" : "autolock is already disabled"
         }
-        contents.action = sending([store.cluster.settingAutolock(isOn)])
+        let command = store.cluster.settingAutolock(isOn)
+        contents.action = isOn ? showingNewKey(after: command) : sending([command])
         return contents
+    }
+
+    /// Only a running manager can print the key that a restarted one needs.
+    private func showingNewKey(after command: ClusterCommand) -> DialogAction? {
+        guard let action = sending([command]) else { return nil }
+        let page = TextPage.Content.unlockKey(outdated: store.cluster.unlockKey ?? "")
+        return DialogAction(plan: action.plan, forecast: action.forecast) { model, confirmation in
+            action.perform(&model, confirmation) + model.openText(page)
+        }
     }
 
     func unlockContents(_ node: Node, key: String) -> DialogContent {

@@ -62,7 +62,7 @@ enum SwarmCommands {
             "show the unlock key",
             docker: "docker swarm unlock-key"
         ) { model, _ throws(PromptError) in
-            model.openText(.unlockKey)
+            model.openText(.unlockKey(outdated: nil))
         },
         Command(
             "unlock [NODE] KEY",

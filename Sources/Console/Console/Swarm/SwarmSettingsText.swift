@@ -38,7 +38,7 @@ struct SwarmSettingsText {
         let driver = swarm.spec.taskLogDriver.map { driver in
             ([driver.name]
                 + driver.options.keys.sorted().map { "\($0)=\(driver.options[$0] ?? "")" }.map {
-                    reveals ? $0 : CredentialMask.shown(entry: $0)
+                    reveals ? $0 : MaskedText(entry: $0).string
                 })
                 .joined(separator: " ")
         }

@@ -39,7 +39,8 @@ struct SwarmText {
             cluster.store.cluster.joinTokens.map {
                 ("docker swarm join --token \($0[role]) \(address):2377" as QuotedCommand).text
             }
-        case .unlockKey: cluster.store.cluster.unlockKey
+        case .unlockKey(let outdated):
+            cluster.store.cluster.unlockKey.flatMap { $0 == outdated ? nil : $0 }
         default: nil
         }
     }
@@ -52,8 +53,16 @@ struct SwarmText {
         return node?.status.address ?? "MANAGER"
     }
 
-    func unlockKey() -> [Line] {
-        guard let key = cluster.store.cluster.unlockKey else {
+    func unlockKey(replacing outdated: String?) -> [Line] {
+        guard let key = command(of: .unlockKey(outdated: outdated)) else {
+            if outdated != nil || cluster.store.cluster.spec.locksManagers {
+                return [
+                    Line(
+                        "Waiting for the key. If it does not appear, run docker swarm unlock-key on a manager.",
+                        .warn
+                    )
+                ]
+            }
             return [
                 Line("No unlock key is set because autolock is disabled."),
                 Line("To enable autolock, run :lock on.", .dim),

@@ -107,7 +107,7 @@ struct RowReader {
     static func labels(_ labels: [String: String]) -> CellText {
         let shown = labels.withoutInternalLabels.filter { !$0.key.hasPrefix("com.docker.stack.") }
         let texts = shown.keys.sorted().map { key in
-            shown[key].map { $0.isEmpty ? key : "\(key)=\($0)" } ?? key
+            shown[key].map { $0.isEmpty ? key : MaskedText(entry: "\(key)=\($0)").string } ?? key
         }
         return CellText(texts.joined(separator: " "), .dim)
     }

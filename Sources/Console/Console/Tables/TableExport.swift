@@ -30,7 +30,11 @@ struct TableExport {
         let names = columns.map { $0.title.string.lowercased() }
         switch form {
         case .csv: return ([names] + rows).map(Self.line).joined()
-        case .json: return Self.array(rows.map { Self.object(names, $0) })
+        case .json:
+            let objects = rows.map { row in
+                JSONValue.object(zip(names, row).map { .init(key: $0, value: .string($1)) })
+            }
+            return ((try? OrderedJSON.indented(JSONValue.array(objects))) ?? "") + "\n"
         }
     }
 
@@ -48,38 +52,17 @@ struct TableExport {
         return false
     }
 
-    /// Formats a CSV line.
-    ///
-    /// Fields that contain a comma, quote or line break are quoted (RFC 4180).
     private static func line(_ fields: [String]) -> String {
-        fields.map { field in
-            let isPlain = !field.utf8.contains { [0x22, 0x2C, 0x0A, 0x0D].contains($0) }
-            return isPlain
-                ? field
-                : "\""
-                    + field.split(separator: "\"", omittingEmptySubsequences: false)
-                    .joined(separator: "\"\"") + "\""
-        }.joined(separator: ",") + "\r\n"
+        fields.map { CommaFields.quoted(withoutFormula($0)) }.joined(separator: ",") + "\r\n"
     }
 
-    private static func object(_ names: [String], _ fields: [String]) -> String {
-        let members = zip(names, fields).map { "    \(quoted($0)): \(quoted($1))" }
-        return "  {\n" + members.joined(separator: ",\n") + "\n  }"
-    }
-
-    private static func array(_ objects: [String]) -> String {
-        objects.isEmpty ? "[]\n" : "[\n" + objects.joined(separator: ",\n") + "\n]\n"
-    }
-
-    private static func quoted(_ text: String) -> String {
-        var quoted = "\""
-        for character in text {
-            switch character {
-            case "\"": quoted += "\\\""
-            case "\\": quoted += "\\\\"
-            default: quoted.append(character)
-            }
-        }
-        return quoted + "\""
+    /// A spreadsheet shows a cell as text if it starts with an apostrophe (OWASP, "CSV Injection").
+    ///
+    /// Some locales also start a cell after a semicolon.
+    private static func withoutFormula(_ field: String) -> String {
+        if field == "-" || Int(field) != nil { return field }
+        let formula = #/(^|;)([\s"]*[=+\-@])/#.matchingSemantics(.unicodeScalar)
+        guard field.utf8.contains(where: "=+-@".utf8.contains) else { return field }
+        return field.replacing(formula) { $0.1 + "'" + $0.2 }
     }
 }

@@ -6,6 +6,10 @@ import Localization
 extension ConsoleTabs {
     mutating func handle(_ event: InputEvent) -> [TabEffect] {
         switch event {
+        case .key(let key) where opening != nil:
+            if opening?.isDismissed(by: key) == true { opening = nil }
+            return []
+        case .mouse where opening != nil, .paste where opening != nil: return []
         case .resize(let size):
             self.size = size
             return fit()
@@ -59,13 +63,13 @@ extension ConsoleTabs {
     mutating func execute(_ request: TabRequest, client: TabID) -> [TabEffect] {
         switch request {
         case .attach(let target):
-            leaving.remove(client)
-            return open(target, for: client)
+            beginOpening("Open \(target)")
+            return [.open(target)]
         case .exchange(let target):
-            leaving.insert(client)
-            return open(target, for: client)
+            beginOpening("Open \(target)", replacing: client)
+            return [.open(target)]
         case .copy:
-            leaving.remove(client)
+            beginOpening("Copy the swarm")
             return [.copy(client)]
         case .close: return close(client)
         case .show(let index): return show(index)
@@ -98,14 +102,6 @@ extension ConsoleTabs {
             }
             return effects + tabs[index].model.planStack(call, line: line).map { .console($0, id) }
         }
-    }
-
-    private mutating func open(_ target: String, for client: TabID) -> [TabEffect] {
-        // Show a toast, because the cluster may be slow or unreachable.
-        if let index = tabs.firstIndex(where: { $0.id == client }) {
-            tabs[index].model.toast("opening \(target) …", .information)
-        }
-        return [.open(target, client: client)]
     }
 
     private func index(named name: String) -> Int? {

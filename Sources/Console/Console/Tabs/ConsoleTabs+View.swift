@@ -7,7 +7,9 @@ import Reports
 package func view(_ tabs: ConsoleTabs, size: Size, keeping memory: inout RenderCache) -> Grid {
     memory.beginFrame()
     return Wording.$language.withValue(tabs.language) {
-        picture(of: tabs, size: size, keeping: &memory)
+        var grid = picture(of: tabs, size: size, keeping: &memory)
+        tabs.opening?.draw(on: &grid)
+        return grid
     }
 }
 

@@ -34,9 +34,9 @@ package enum TabRequest: Hashable, Sendable {
 package enum TabEffect: Hashable, Sendable {
     /// An effect from one tab's console.
     case console(ConsoleEffect, TabID)
-    /// Connects to a cluster and opens a tab for it, or reports the error to the requesting tab.
-    case open(String, client: TabID)
-    /// Copies a tab's cluster and opens a tab for the copy, or reports the error to that tab.
+    /// Connects to a cluster and opens a tab for it.
+    case open(String)
+    /// Copies a tab's cluster and opens a tab for the copy.
     case copy(TabID)
     /// Closes a tab's session.
     case end(TabID)
@@ -64,8 +64,8 @@ package struct ConsoleTabs: Sendable {
     /// The tab that the user has tried to close once while operations are in progress.
     var asksToClose: TabID?
     var asksToQuit = false
-    /// The tabs that asked to open another cluster, and that the new tab will replace.
-    var leaving: Set<TabID> = []
+    var opening: TabOpening?
+    var requestCount = 0
     var size: Size
     private var activeTheme: String
     private var nextNumber = 1
@@ -79,18 +79,15 @@ package struct ConsoleTabs: Sendable {
     ///
     /// The tab is appended, unless it replaces the requesting tab.
     ///
-    /// - Parameters:
-    ///   - settings: The initial settings.
-    ///   - client: The tab that made the request.
+    /// - Parameter settings: The initial settings.
     /// - Returns: The ID of the new tab and the effects to perform.
     package mutating func open(
-        _ settings: ConsoleSettings,
-        for client: TabID? = nil
+        _ settings: ConsoleSettings
     ) -> (id: TabID, effects: [TabEffect]) {
         let id = TabID(number: nextNumber)
         nextNumber += 1
         let tab = ConsoleTab(id: id, model: ConsoleModel(settings: settings))
-        if let client, leaving.remove(client) != nil,
+        if let client = exchange(&opening, with: nil)?.replaced,
             let index = tabs.firstIndex(where: { $0.id == client })
         {
             tabs[index] = tab

@@ -31,7 +31,7 @@ enum TabCommands {
             yieldsPrefixes: true
         ) { model, _ in
             if model.isCopy { return model.openText(.copy) }
-            model.toast("copying the swarm …", .information)
+
             return [.tab(.copy)]
         },
         Command("split", "toggle showing two tabs side by side") { _, _ in [.tab(.split)] },

@@ -77,7 +77,7 @@ extension Describer {
         text.field("", "standalone container, started with docker run on this node")
         text.field("Node", cluster.nodeName(container.node).string)
         text.field("Image", container.image)
-        text.field("Command", CredentialMask.shown(container.command.joined(separator: " ")))
+        text.field("Command", MaskedText(container.command.joined(separator: " ")).string)
         text.list("Addresses", container.addresses)
         text.list("Ports", container.ports)
         text.section("Metadata")

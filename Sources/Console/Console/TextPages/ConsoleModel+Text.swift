@@ -156,10 +156,12 @@ extension ConsoleModel {
             showOperations(above: log, on: &page)
         case .releases(let subject):
             guard let cluster else { return }
-            ReleasesText(of: subject, in: cluster, showsCredentials: page.showsCredentials).show(
-                on: &page,
-                width: layout.logArea.columns
-            )
+            CredentialMask.$isRevealed.withValue(page.showsCredentials) {
+                ReleasesText(of: subject, in: cluster).show(
+                    on: &page,
+                    width: layout.logArea.columns
+                )
+            }
         case .maintenance:
             guard let cluster, let maintenanceStatus = shownMaintenance else { return }
             let size = Size(columns: layout.logArea.columns, rows: layout.textHeight)
@@ -198,9 +200,9 @@ extension ConsoleModel {
         case .joinToken(let role):
             guard let cluster else { return }
             page.lines = wrapped(SwarmText(cluster: cluster).joinToken(role))
-        case .unlockKey:
+        case .unlockKey(let outdated):
             guard let cluster else { return }
-            page.lines = wrapped(SwarmText(cluster: cluster).unlockKey())
+            page.lines = wrapped(SwarmText(cluster: cluster).unlockKey(replacing: outdated))
         case .whatIf(let id):
             guard let cluster, let entry = forecasts.requests[id],
                 let question = forecasts.whatIfs[id]

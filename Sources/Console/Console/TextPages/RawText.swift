@@ -70,7 +70,7 @@ struct RawReader {
     /// Returns the engine's own text if it has no credentials.
     static func hidingCredentials(in text: String) -> String {
         guard let json = try? JSONValue(bytes: Array(text.utf8)) else {
-            return CredentialMask.shown(text)
+            return MaskedText(text).string
         }
         var mask = CredentialMask()
         let masked = mask.json(json)

@@ -34,7 +34,8 @@ struct TextPage: Sendable {
         /// The nodes' images, volumes and disk usage.
         case storage(StorageView)
         case joinToken(NodeRole)
-        case unlockKey
+        /// `outdated` is the key that a change is replacing, or empty if there was none.
+        case unlockKey(outdated: String?)
         /// The swarm's settings, with the tokens shown or hidden.
         case swarm(reveals: Bool)
         case plugin(OperationID)

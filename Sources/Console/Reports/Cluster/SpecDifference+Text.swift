@@ -8,11 +8,8 @@ extension SpecDifference {
     /// The summary without the values of an environment variable.
     var maskedSummary: String {
         guard field.hasPrefix("environment") else { return summary }
-        return SpecDifference(
-            field,
-            old.isEmpty ? "" : IncidentReport.mask,
-            new.isEmpty ? "" : IncidentReport.mask
-        ).summary
+        let values = [old, new].map { $0.isEmpty ? localized("none") : IncidentReport.mask }
+        return "\(field) \(values[0]) → \(values[1])"
     }
 
     /// Whether the field is a label with skep's own state.
@@ -30,7 +27,7 @@ extension ClusterState {
     package func differences(from old: ServiceSpec, to new: ServiceSpec) -> [SpecDifference] {
         SpecDifference.between(old, new) { store.network($0)?.name ?? $0.short }
             // The literal value "none" looks the same as an empty value, so hide that difference.
-            .filter { $0.oldText != $0.newText }
+            .filter { Set([$0.before.unmasked, $0.after.unmasked]) != ["", "none"] }
             .filter { !$0.isInternal }
     }
 }

@@ -77,7 +77,9 @@ extension Fix.Step {
             (spec.isInternal, "--internal"), (spec.ipv6, "--ipv6"),
         ]
         func options(_ flag: String, _ pairs: [String: String]) -> [QuotedCommand] {
-            pairs.sorted { $0.key < $1.key }.map { "\(flag) \($0.key + "=" + $0.value)" }
+            pairs.sorted { $0.key < $1.key }.map {
+                "\(flag) \(MaskedText(entry: $0.key + "=" + $0.value).string)"
+            }
         }
         var words: [QuotedCommand] = ["docker network create -d overlay"]
         words += switches.filter(\.0).map(\.1)

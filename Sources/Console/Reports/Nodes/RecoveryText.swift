@@ -50,16 +50,26 @@ package struct RecoveryText {
                 "Check that \(running) can reach each other on their manager port (TCP 2377 by default)."
             )
         }
-        if let rejection = rejection(ofForcing: plan.bestSurvivor) { return steps + [rejection] }
-        guard let best = plan.bestSurvivor else { return steps }
-        let command = "skep recover --force-new-cluster \(QuotedCommand.quoted(best.name))"
-        let reason: LocalizedText =
-            best.wasLeader
-            ? "It was the last known leader."
-            : "It may lack the latest changes."
-        return steps + [
-            "Only if the other managers are permanently lost, run \(command). \(reason)"
-        ]
+        // Docker cannot force a new cluster on a manager that failed to start (moby: swarm.go, `Init`).
+        let candidate = plan.managers(.noLeader).first
+        if let rejection = rejection(ofForcing: candidate) { return steps + [rejection] }
+        guard let candidate else { return steps }
+        let name = choiceOfSurvivor == nil ? QuotedCommand.quoted(candidate.name) : "NODE"
+        let command = "skep recover --force-new-cluster \(name)"
+        let risk =
+            choiceOfSurvivor
+            ?? "It may lack the latest changes, so first check on the other machines that no manager runs there."
+        return steps + ["Only if the other managers are permanently lost, run \(command). \(risk)"]
+    }
+
+    /// How to choose among several managers, or `nil` if only one runs.
+    ///
+    /// A manager without a leader logs its last entry in each election (etcd/raft: `campaign`).
+    package var choiceOfSurvivor: LocalizedText? {
+        guard plan.survivors.count > 1 else { return nil }
+        let command = "journalctl -u docker | grep 'sent Msg.*Vote' | tail -1"
+        return
+            "skep cannot tell which of \(names(plan.survivors)) has the latest changes. Run \(command) on each, and choose the highest logterm, then the highest index."
     }
 
     /// The steps from a working swarm back to three reachable managers.

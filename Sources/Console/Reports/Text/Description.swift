@@ -80,7 +80,7 @@ package struct Description {
         list(
             name,
             labels.withoutInternalLabels.keys.sorted().map {
-                CredentialMask.shown(entry: "\($0)=\(labels[$0] ?? "")")
+                MaskedText(entry: "\($0)=\(labels[$0] ?? "")").string
             }
         )
     }

@@ -7,16 +7,22 @@ package struct SpecDifference: Hashable, Sendable {
     /// The field name, such as `image` or `environment LOG`.
     package let field: String
     /// The old value, or empty if the field was unset.
-    package let old: String
-    package let new: String
+    package private(set) var before: SpecText
+    package private(set) var after: SpecText
     /// The effect of this change on the service's tasks.
     package let effect: TaskEffect
 
     package init(_ field: String, _ old: String, _ new: String, effect: TaskEffect = .none) {
         self.field = field
-        self.old = old
-        self.new = new
+        before = SpecText(unmasked: old, environment: [])
+        after = SpecText(unmasked: new, environment: [])
         self.effect = effect
+    }
+
+    package var withoutOldValue: Self {
+        var added = Self(field, "", "")
+        added.after = after
+        return added
     }
 
     /// Lists the fields that differ between two service specs, in Compose file order.
@@ -49,7 +55,13 @@ package struct SpecDifference: Hashable, Sendable {
         if found.isEmpty, old.effect(of: new) != .none {
             found = [SpecDifference("spec", "before", "now", effect: old.effect(of: new))]
         }
-        return found
+        let environment = old.task.container.environment + new.task.container.environment
+        return found.map { difference in
+            var known = difference
+            known.before = SpecText(unmasked: difference.before.unmasked, environment: environment)
+            known.after = SpecText(unmasked: difference.after.unmasked, environment: environment)
+            return known
+        }
     }
 
     private static func between(
@@ -111,6 +123,6 @@ package struct SpecDifference: Hashable, Sendable {
             SpecDifference("role", old.role.rawValue, new.role.rawValue),
         ]
         return (fields + labels + [SpecDifference("name", old.name, new.name)])
-            .filter { $0.old != $0.new }
+            .filter { $0.before != $0.after }
     }
 }

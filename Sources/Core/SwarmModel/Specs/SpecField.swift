@@ -91,7 +91,7 @@ package struct SpecEntry: Hashable, Sendable {
     /// The name in a Compose file, or Docker's term if Compose has no such field.
     package let field: String
     /// The formatted values, such as `LOG: debug` for a map entry.
-    package let values: [String]
+    package let texts: [SpecText]
 }
 
 extension ServiceSpec {
@@ -101,7 +101,10 @@ extension ServiceSpec {
     package func taskEntries(network: (NetworkID) -> String) -> [SpecEntry] {
         (SpecField.container + SpecField.task + SpecField.placement).compactMap { field in
             let values = field.isBlock ? [] : field.parts(self, network).map(\.message)
-            return values.isEmpty ? nil : SpecEntry(field: field.name, values: values)
+            let texts = values.map {
+                SpecText(unmasked: $0, environment: task.container.environment)
+            }
+            return texts.isEmpty ? nil : SpecEntry(field: field.name, texts: texts)
         }
     }
 }

@@ -17,6 +17,12 @@ package enum CommaFields {
         }
     }
 
+    /// Quotes a field if it contains a comma, a quote or a line break (RFC 4180).
+    package static func quoted(_ field: String) -> String {
+        guard field.utf8.contains(where: "\",\r\n".utf8.contains) else { return field }
+        return "\"" + field.replacing(scalar: "\"", with: "\"\"") + "\""
+    }
+
     private static func plain(
         _ bytes: [UInt8],
         _ position: inout Int

@@ -48,7 +48,9 @@ extension Store {
     /// - Complexity: O(nodes).
     package func argument(for id: NodeID) -> String {
         guard let node = node(id) else { return id.description }
-        return nodesSharing(name: node.displayName).isEmpty ? node.displayName : id.description
+        let name = node.displayName
+        // A command would read such a name as an option.
+        return nodesSharing(name: name).isEmpty && !name.hasPrefix("-") ? name : id.description
     }
 
     /// Returns the nodes with a name if there are several, and no nodes otherwise.

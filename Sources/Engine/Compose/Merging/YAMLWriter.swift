@@ -69,7 +69,7 @@ enum YAMLWriter {
     // MARK: - Strings
 
     private static func scalar(_ text: String) -> String {
-        key(text.replacing("$", with: "$$"))
+        key(text.replacing(scalar: "$", with: "$$"))
     }
 
     /// Quotes a key if needed.

@@ -12,7 +12,9 @@ extension EngineConnection {
     func failure(for error: any Error) -> AttachError {
         let address = "\(target.address)"
         let message = text(for: error)
-        if case .ssh = target.address { return .noShell(address, message) }
+        if case .ssh = target.address {
+            return .noShell(address, relay?.failure ?? SSHFailure(output: message))
+        }
         switch Self.number(of: error) {
         case ENOENT: return .noSocket(address)
         case EACCES, EPERM: return .notAllowed(address)
@@ -47,7 +49,7 @@ extension EngineConnection {
         )
     }
 
-    func text(for error: any Error) -> String { relay?.complaint ?? Self.text(for: error) }
+    func text(for error: any Error) -> String { relay?.failure?.message ?? Self.text(for: error) }
 
     static func text(for error: any Error) -> String {
         if let number = number(of: error) { return String(cString: strerror(number)).lowercased() }

@@ -66,10 +66,9 @@ package struct EngineRequest: Hashable, Sendable {
 
     /// Returns the `filters` parameter of a list request.
     package static func filters(_ filters: [String: [String]]) -> (name: String, value: String) {
-        let lists = filters.sorted { $0.key < $1.key }.map { key, values in
-            let texts = values.map { "\"\($0)\"" }.joined(separator: ",")
-            return "\"\(key)\":[\(texts)]"
+        let lists = filters.sorted { $0.key < $1.key }.map {
+            JSONValue.Member(key: $0.key, value: JSONValue($0.value))
         }
-        return ("filters", "{\(lists.joined(separator: ","))}")
+        return ("filters", (try? OrderedJSON.compact(JSONValue.object(lists))) ?? "")
     }
 }

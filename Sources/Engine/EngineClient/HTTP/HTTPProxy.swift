@@ -50,9 +50,7 @@ struct HTTPProxy: Hashable, Sendable {
         }
         self.host = host.filter { $0 != "[" && $0 != "]" }
         port = url.port ?? 80
-        authorization = url.user.map {
-            "Basic " + Base64.encode(Array("\($0):\(url.password ?? "")".utf8))
-        }
+        authorization = url.basicAuthorization
     }
 
     private static func matches(_ entry: String, _ server: String, _ port: Int) -> Bool {
@@ -69,5 +67,12 @@ struct HTTPProxy: Hashable, Sendable {
         let domain = String(host.trimmingPrefix("*"))
         return domain.hasPrefix(".")
             ? server.hasSuffix(domain) : server == domain || server.hasSuffix("." + domain)
+    }
+}
+
+extension URLComponents {
+    /// The header value for the URL's login (RFC 7617).
+    var basicAuthorization: String? {
+        user.map { "Basic " + Base64.encode(Array("\($0):\(password ?? "")".utf8)) }
     }
 }

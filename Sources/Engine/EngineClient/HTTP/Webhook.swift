@@ -1,3 +1,5 @@
+import Basics
+import FoundationEssentials
 import NIOCore
 import NIOHTTP1
 
@@ -7,6 +9,7 @@ package struct Webhook: Sendable {
     package typealias RequestError = HTTPEndpoint.RequestError
 
     private let endpoint: HTTPEndpoint
+    private let authorization: String?
     /// The host and port, without the path, which may contain a secret.
     package var location: String { endpoint.location }
 
@@ -14,10 +17,18 @@ package struct Webhook: Sendable {
     private static let responseLimit = 1 << 16
     private static let quoteLength = 120
 
-    /// - Parameter address: `https://HOST[:PORT]/PATH`, or the same with `http`.
+    /// - Parameter address: `https://[USER:PASSWORD@]HOST[:PORT]/PATH`, or the same with `http`.
     /// - Throws: an error if the address is invalid.
     package init(_ address: String) throws(RequestError) {
-        endpoint = try HTTPEndpoint(address, for: "webhook")
+        let login = address.prefixMatch(of: #/(\w+://)[^/?#]*@/#)
+        let url = login.map { String($0.1) + address[$0.range.upperBound...] } ?? address
+        do { endpoint = try HTTPEndpoint(url, for: "webhook") } catch {
+            guard login == nil, address.contains("@") else { throw error }
+            throw RequestError(
+                description: "\(error). In a password, write /, ? and # as %2F, %3F and %23"
+            )
+        }
+        authorization = URLComponents(string: address)?.basicAuthorization
     }
 
     /// Posts a body and waits for the server to accept it.
@@ -28,10 +39,11 @@ package struct Webhook: Sendable {
     /// - Throws: an error if the server is unreachable or does not return a 2xx status.
     package func post(_ body: [UInt8], type: String) async throws(RequestError) {
         let calls = endpoint.connections()
-        let head = endpoint.head(
+        var head = endpoint.head(
             .POST,
             ["Content-Type": type, "Content-Length": "\(body.count)", "Connection": "close"]
         )
+        if let authorization { head.headers.add(name: "Authorization", value: authorization) }
         let outcome: Result<(Int, String), RequestError>
         do {
             let response = try await calls.send(head, body: body, timeout: Self.timeout)

@@ -46,8 +46,7 @@ extension EngineSession {
             QuorumReport.Member(
                 id: $0.id,
                 address: $0.address,
-                hostname: $0.hostname,
-                wasLeader: knownManagers.leader == $0.id
+                hostname: $0.hostname
             )
         }
     }

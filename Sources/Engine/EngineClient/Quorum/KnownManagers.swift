@@ -16,11 +16,9 @@ struct KnownManagers: Hashable, Codable, Sendable {
     /// The ID of the ingress network, which an engine can inspect without waiting for a leader.
     private(set) var ingress: String?
     private(set) var managers: [Member] = []
-    private(set) var leader: String?
 
     init(in store: Store) {
         ingress = store.networks.first { $0.spec.ingress }?.id.description
-        leader = store.nodes.first { $0.manager?.isLeader == true }?.id.description
         managers = store.nodes.compactMap { node in
             node.manager.map {
                 Member(id: "\(node.id)", address: $0.address, hostname: node.displayName)

@@ -27,7 +27,7 @@ struct ManagerProbe {
             result.hostname =
                 manager == own ? name : known.managers.first { $0.id == manager.id }?.hostname
             result.isListening = ports?.contains(manager.address) == true
-            result.wasLeader = known.leader == manager.id
+
             (result.status, result.reason) =
                 switch (gossip?.contains(manager.host), ports?.contains(manager.address)) {
                 case _ where manager == own: (.reachable, "")

@@ -21,8 +21,6 @@ package struct QuorumReport: Hashable, Sendable, CustomStringConvertible {
         package var reason = ""
         /// Whether the manager's Raft port accepts connections from this machine.
         package var isListening = false
-        /// Whether it was the leader when skep last read the swarm.
-        package var wasLeader = false
 
         package var name: String { hostname ?? host }
         package var host: String { EngineAddress.hostAndPort(address)?.host ?? address }
@@ -70,8 +68,8 @@ package struct QuorumReport: Hashable, Sendable, CustomStringConvertible {
             "Start Docker on the other managers, and unlock them if they are locked.",
             "If they are running, check TCP port \(port) between the managers, and try skep on "
                 + "one of them.",
-            "Only if a majority is permanently lost, run docker swarm init --force-new-cluster "
-                + "on \(name). skep recover checks first whether that is safe.",
+            "Only if a majority is permanently lost, run skep recover. It checks where docker swarm "
+                + "init --force-new-cluster is safe.",
         ]
     }
 

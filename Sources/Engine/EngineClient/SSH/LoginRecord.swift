@@ -1,5 +1,6 @@
 import Synchronization
 import Basics
+import ClusterSession
 import FoundationEssentials
 import Glibc
 import POSIX
@@ -49,9 +50,13 @@ package struct LoginRecord: Sendable {
     }
 
     /// Stores the message of `ssh` if it is a rejection, and not an outage.
-    func note(_ message: String, at now: WallTime = .now) {
-        guard SSHProblem(message: message).isRejection else { return }
-        let rejection = Rejection(message: message, time: now, settings: FileStamp(of: settings))
+    func note(_ failure: SSHFailure, at now: WallTime = .now) {
+        guard failure.problem.isRejection else { return }
+        let rejection = Rejection(
+            message: failure.message,
+            time: now,
+            settings: FileStamp(of: settings)
+        )
         UserCache.write(rejection, to: file)
         if stored == nil { Self.unsaved.withLock { $0[name] = rejection } }
     }

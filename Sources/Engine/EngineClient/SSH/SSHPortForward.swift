@@ -9,7 +9,7 @@ package final class SSHPortForward: Sendable {
     /// The tunnel's local socket, as a destination for forwarded traffic.
     package var end: PortDestination { .socket(path: relay.socket) }
     /// The last error message from `ssh`, or `nil`.
-    package var complaint: String? { relay.complaint }
+    package var complaint: String? { relay.failure?.message }
 
     /// Returns `nil` if the engine is not connected over SSH.
     package init?(by engine: EngineConnection, to address: String, port: Int) {

@@ -1,3 +1,5 @@
+import Basics
+import ClusterSession
 import FoundationEssentials
 import Glibc
 import NIOPosix
@@ -39,13 +41,16 @@ final class SSHRelay: Sendable {
     ) throws(AttachError) -> SSHRelay {
         let address = "ssh://\(destination)"
         guard let program = SpawnedProcess.find("ssh", on: environment["PATH"] ?? "/usr/bin:/bin")
-        else { throw .noShell(address, "ssh is not installed on this machine") }
+        else { throw .noShell(address, SSHFailure(.other, "ssh is not installed on this machine")) }
         guard let directory = PrivateDirectory.make(for: "ssh") else {
-            throw .noShell(address, "cannot create a directory for the relay socket")
+            throw .noShell(
+                address,
+                SSHFailure(.other, "cannot create a directory for the relay socket")
+            )
         }
         guard let listener = listen(at: directory + "/socket") else {
             rmdir(directory)
-            throw .noShell(address, "cannot create the relay socket")
+            throw .noShell(address, SSHFailure(.other, "cannot create the relay socket"))
         }
         return SSHRelay(
             directory,
@@ -72,10 +77,33 @@ final class SSHRelay: Sendable {
         self.goal = goal
         logins = LoginRecord(of: destination, environment: environment)
         // A jump host gets its own `ssh` process, which must not open a password dialog either.
-        self.environment = environment.merging(["SSH_ASKPASS_REQUIRE": "never"]) { $1 }
+        var variables = environment.merging(["SSH_ASKPASS_REQUIRE": "never"]) { $1 }
+        variables["SHELL"] =
+            Self.loggingShell(in: directory, running: environment["SHELL"]) ?? environment["SHELL"]
+        self.environment = variables
         socket = directory + "/socket"
         thread.start()
         thread.submit { _ in self.serve() }
+    }
+
+    /// Returns a script that runs a shell with its stderr in the file of errors, or `nil` if none can run there.
+    ///
+    /// `ssh` starts the login to a jump host with `$SHELL`, and discards its errors if the connection
+    /// is shared (OpenSSH: sshconnect.c, `ssh_proxy_connect`). That would hide a rejection.
+    private static func loggingShell(in directory: String, running shell: String?) -> String? {
+        let path = directory + "/shell"
+        let program = shell.flatMap { $0.isEmpty ? nil : $0 } ?? "/bin/sh"
+        let script = """
+            #!/bin/sh
+            export SHELL=\(ShellQuoting.quoted(program))
+            exec "$SHELL" "$@" 2>>\(ShellQuoting.quoted(directory + "/errors"))
+
+            """
+        let file = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o700)
+        guard file >= 0 else { return nil }
+        defer { Glibc.close(file) }
+        let isWritten = OutputFile.write(Array(script.utf8), to: file) == nil
+        return isWritten && access(path, X_OK) == 0 ? path : nil
     }
 
     private static func listen(at path: String) -> Int32? {
@@ -197,9 +225,9 @@ final class SSHRelay: Sendable {
     }
 
     private func noteRejection() {
-        guard let complaint, hasNewAttempt.withLock({ exchange(&$0, with: false) }) else { return }
-        logins.note(complaint)
-        let problem = SSHProblem(message: complaint)
+        guard let failure, hasNewAttempt.withLock({ exchange(&$0, with: false) }) else { return }
+        logins.note(failure)
+        let problem = failure.problem
         guard problem.isRejection || problem == .noRoute else { return }
         ActivityLog.withdraw(.login, at: "ssh://\(destination)")
         if problem.isRejection { ActivityLog.note(.rejectedLogin, at: "ssh://\(destination)") }
@@ -250,14 +278,11 @@ final class SSHRelay: Sendable {
         )
     }
 
-    /// The last error message from `ssh`, or `nil`.
-    var complaint: String? {
-        guard let data = FileManager.default.contents(atPath: directory + "/errors") else {
-            return nil
-        }
-        let lines = String(decoding: data.suffix(4_000), as: UTF8.self)
-            .split(whereSeparator: \.isNewline)
-        return lines.last.map { String($0).trimmingPrefix("ssh: ").description }
+    /// Why `ssh` has failed, or `nil` if it has printed nothing.
+    var failure: SSHFailure? {
+        guard let data = FileManager.default.contents(atPath: directory + "/errors"), !data.isEmpty
+        else { return nil }
+        return SSHFailure(output: String(decoding: data.suffix(4_000), as: UTF8.self))
     }
 
     func close() {
@@ -272,7 +297,7 @@ final class SSHRelay: Sendable {
         Glibc.close(listener)
         thread.shutdownGracefully { _ in }
         if access(master, F_OK) == 0 { run(destination.endArguments(of: master)) }
-        for file in [master, socket, directory + "/errors"] { unlink(file) }
+        for file in [master, socket, directory + "/errors", directory + "/shell"] { unlink(file) }
         rmdir(directory)
     }
 }

@@ -10,7 +10,7 @@ package enum AttachError: Error, Hashable, Sendable, CustomStringConvertible {
     case noSuchContext(String)
     case brokenContext(String, String)
     /// The local `ssh` program is missing or failed.
-    case noShell(String, String)
+    case noShell(String, SSHFailure)
     case noSocket(String)
     case notAllowed(String)
     case unreachable(String, String)
@@ -51,9 +51,9 @@ package enum AttachError: Error, Hashable, Sendable, CustomStringConvertible {
         case .noSuchContext(let name):
             "context \"\(name)\": context not found: run docker context ls to list contexts"
         case .brokenContext(let name, let why): "cannot read docker context \(name): \(why)"
-        case .noShell(let address, let why):
-            "cannot connect to \(address) over ssh: \(why.hasSuffix(".") ? why : why + ".") "
-                + "\(SSHProblem(message: why).fix). "
+        case .noShell(let address, let failure):
+            "cannot connect to \(address) over ssh: \(failure.message)"
+                + "\(failure.message.hasSuffix(".") ? "" : ".") \(failure.fix). "
                 + "Test it with: ssh -o BatchMode=yes HOST docker version"
         case .noSocket(let address):
             "no engine found at \(address): is the Docker daemon running? Run docker "

@@ -97,7 +97,7 @@ extension NodeEngines {
             do throws(EngineError) {
                 if node.status.state == .ready { engine = try await self.engine(of: id) }
             } catch {
-                isRejected = error == .managerOnly || SSHProblem(message: error.message).isRejection
+                isRejected = await hasRejectedLogin(id) || error == .managerOnly
             }
             guard let engine else {
                 let disk = await excludedDisk ?? NodeDisk(space: nil, at: .now)

@@ -92,7 +92,7 @@ extension VolumeCopy {
     func existsError(_ name: String) -> EngineError {
         Self.rejection(
             "\(plan.target.displayName) already has a volume \(name), which skep did not leave there. "
-                + "If you do not need its data, run docker volume rm \(name) on that node."
+                + "If you do not need its data, run docker volume rm \(QuotedCommand.quoted(name)) on that node."
         )
     }
 
@@ -122,7 +122,7 @@ extension VolumeCopy {
     /// The scheduler checks the platform only if the spec names one.
     private func checkImage(on target: EngineConnection) async throws(EngineError) {
         let platform = plan.target.description.platform
-        guard platform != plan.source.description.platform,
+        guard platform != plan.source.description.platform, ImageReference(image) != nil,
             let found = try await target.jsonIfFound(EngineRequest(.get, "/images/\(image)/json")),
             let architecture = found["Architecture"]?.text, let system = found["Os"]?.text
         else { return }

@@ -106,9 +106,14 @@ extension Fix {
         }
 
         package static func change(_ service: Service, _ edits: [ServiceEdit]) -> Step {
-            .update(
+            let named = edits.map { edit -> ServiceEdit in
+                guard case .removeConstraint(let rule) = edit, rule == service.spec.pin?.constraint
+                else { return edit }
+                return .removePin(rule)
+            }
+            return .update(
                 service: service.name,
-                edits.keepingOtherSettings(of: service.spec),
+                named.keepingOtherSettings(of: service.spec),
                 isInStack: service.stack != nil
             )
         }

@@ -62,7 +62,7 @@ package struct Risk: Hashable, Sendable {
         self.cause = cause
         self.service = service
         description = text
-        self.error = error.map { CredentialMask.shown($0) }
+        self.error = error.map { MaskedText($0).string }
         self.fixes = fixes
     }
 

@@ -4,6 +4,8 @@ package import SwarmModel
 /// A change to one setting of a service that a ``Fix`` suggests.
 package enum ServiceEdit: Hashable, Sendable {
     case addConstraint(String), removeConstraint(String)
+    /// Removes the constraint of a ``DataPin``, which no stack file has.
+    case removePin(String)
     case label(KeyEdit)
     case image(String)
     case addNetwork(String), removeNetwork(String)
@@ -23,7 +25,7 @@ package enum ServiceEdit: Hashable, Sendable {
     var option: QuotedCommand {
         switch self {
         case .addConstraint(let rule): "--constraint-add \(rule)"
-        case .removeConstraint(let rule): "--constraint-rm \(rule)"
+        case .removeConstraint(let rule), .removePin(let rule): "--constraint-rm \(rule)"
         case .label(let edit): edit.labelOption
         case .image(let image): "--image \(image)"
         case .addNetwork(let name): "--network-add \(name)"
@@ -52,13 +54,18 @@ package enum ServiceEdit: Hashable, Sendable {
         }
     }
 
+    /// A JSON string is valid YAML, and Compose reads `$$` as a dollar sign.
+    private static func yaml(_ text: String) -> String {
+        (try? OrderedJSON.compact(text.replacing(scalar: "$", with: "$$"))) ?? ""
+    }
+
     /// The setting in Compose syntax, or `nil` if a stack file does not have it.
     var stackFileLine: String? {
         switch self {
-        case .addConstraint(let rule): #"deploy: {placement: {constraints: ["\#(rule)"]}}"#
+        case .addConstraint(let rule): #"deploy: {placement: {constraints: [\#(Self.yaml(rule))]}}"#
         case .removeConstraint(let rule): #"remove the constraint "\#(rule)""#
         case .label(let edit):
-            edit.value == nil ? nil : #"deploy: {labels: ["\#(edit.argument)"]}"#
+            edit.value == nil ? nil : #"deploy: {labels: [\#(Self.yaml(edit.argument))]}"#
         case .image(let image): "image: \(image)"
         case .addNetwork(let name): "add the network \(name) to the service's networks"
         case .removePort(let port): "remove the port \(port.publishedPort):\(port.target)"
@@ -70,21 +77,24 @@ package enum ServiceEdit: Hashable, Sendable {
         case .restartWindow(let time): "deploy: {restart_policy: {window: \(time)}}"
         case .updateOrder(let order): "deploy: {update_config: {order: \(order.rawValue)}}"
         case .logRotation: "add max-size: 10m to the options under logging"
-        case .removeNetwork, .registryAuth, .keep: nil
+        case .removeNetwork, .removePin, .registryAuth, .keep: nil
         }
     }
 
     /// Whether Swarm replaces the tasks even if they can stay on their nodes.
     var replacesTasks: Bool {
         switch self {
-        case .label, .updateOrder, .addConstraint, .removeConstraint, .keep: false
+        case .label, .updateOrder, .addConstraint, .removeConstraint, .removePin, .keep: false
         default: true
         }
     }
 
     func apply(to constraints: inout [String]) {
-        if case .addConstraint(let rule) = self { constraints.append(rule) }
-        if case .removeConstraint(let rule) = self { constraints.removeAll { $0 == rule } }
+        switch self {
+        case .addConstraint(let rule): constraints.append(rule)
+        case .removeConstraint(let rule), .removePin(let rule): constraints.removeAll { $0 == rule }
+        default: break
+        }
     }
 }
 

@@ -297,7 +297,7 @@ package struct RestorePlan: Sendable {
         let unfinished = partialVolume(of: spec).map { volume in
             (
                 reason: "the restore of volume \(volume) has not finished",
-                remedy: "run skep volume restore \(volume) FILE"
+                remedy: "run skep volume restore \(QuotedCommand.quoted(volume)) FILE"
             )
         }
         if let obstacle = unfinished ?? placement.obstacle {

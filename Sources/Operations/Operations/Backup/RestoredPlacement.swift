@@ -42,7 +42,10 @@ struct RestoredPlacement {
         if starts, !isAccepted,
             let volume = Self.missingVolume(of: location, on: canReturn ? homes : [], plan)
         {
-            obstacle = ("volume \(volume) does not exist", "run skep volume restore \(volume) FILE")
+            obstacle = (
+                "volume \(volume) does not exist",
+                "run skep volume restore \(QuotedCommand.quoted(volume)) FILE"
+            )
         } else if !canReturn, starts, !allowed.isSubset(of: homes.map(\.id)) {
             let copies = Self.nodesWithCopies(of: location, plan).filter { allowed.contains($0.id) }
             if !copies.isEmpty {

@@ -92,6 +92,11 @@ package struct SwarmBackup: Codable, Sendable {
     /// The services that had no spec in the file.
     package private(set) var damage: [BackupRepair.Damage] = []
 
+    /// Whether both backups are of the same swarm, because no other swarm has the ID of its node.
+    package func sharesNode(with other: SwarmBackup) -> Bool {
+        !Set(nodes.map(\.id)).isDisjoint(with: other.nodes.map(\.id))
+    }
+
     private enum CodingKeys: CodingKey {
         case version, createdAt, settings, hadAutolock, nodes, networks, configs, services
         case secrets, volumes, volumeNodes, slotNodes, workloads

@@ -12,13 +12,32 @@ package struct CredentialMask: Sendable {
     private static let lookahead = 8 << 10
 
     /// The values to hide wherever they occur.
-    private var known: [String] = []
+    private var known: [[UInt8]] = []
+    private var scanner = CredentialScanner()
     /// The number of each hidden value, if different values must stay different.
     private var numbers: [String: Int]?
 
+    private var replacement = Self.symbol
+
     package init(numbersValues: Bool = false) { numbers = numbersValues ? [:] : nil }
 
-    package init(knowing values: [String]) { known = values }
+    init(replacement: String) { self.replacement = replacement }
+
+    package init(knowing values: [String]) { known = values.map { Array($0.utf8) } }
+
+    /// Also hides the credentials of a spec's variables where `text` repeats them without a name.
+    package mutating func learn(_ environment: [String], in text: String) {
+        let bytes = Array(text.utf8)[...]
+        for entry in environment {
+            let value = Array(entry.utf8.drop { $0 != UInt8(ascii: "=") }.dropFirst())
+            // A word such as `postgres` is usually the name of a user or a database too.
+            guard value.count >= Self.shortestDistinctValue, bytes.firstIndex(ofText: value) != nil,
+                !value.allSatisfy({ $0.isLowercase || $0.isOne(of: "-_") }),
+                isCredential(value[...].string, named: entry.prefix { $0 != "=" })
+            else { continue }
+            known.append(value)
+        }
+    }
 
     /// Returns the values in a task template that look like credentials.
     package static func values(in task: TaskSpec) -> [String] {
@@ -33,16 +52,15 @@ package struct CredentialMask: Sendable {
 
     /// Whether a value only switches a feature, or says where the credential is.
     private static func revealsNothing(_ value: String) -> Bool {
-        if switchValues.contains(value.lowercased()) || value.hasPrefix("/run/secrets/") {
-            return true
-        }
-        return value.contains("$")
+        if value.utf8.count <= 5 { return switchValues.contains(value.lowercased()) }
+        if value.hasPrefix("/run/secrets/") { return true }
+        return value.utf8.contains(UInt8(ascii: "$"))
             && value.wholeMatch(of: /"?\$\{?[A-Z0-9]+_[A-Z0-9_]+\}?"?/) != nil
     }
 
     private mutating func hide(_ value: some StringProtocol) -> String {
         if Self.revealsNothing(String(value)) { return String(value) }
-        guard let count = numbers?.count else { return Self.symbol }
+        guard let count = numbers?.count else { return replacement }
         let number = numbers?[String(value)] ?? count + 1
         numbers?[String(value)] = number
         return "\(Self.symbol)\(number)"
@@ -53,25 +71,34 @@ package struct CredentialMask: Sendable {
         named name: some StringProtocol,
         limit: Int? = nil
     ) -> String {
-        CredentialName.matches(name) || value.contains("PRIVATE KEY-----")
-            ? hide(value) : text(value, limit: limit)
+        isCredential(value, named: name)
+            ? hide(value) : text(value, named: String(name), limit: limit)
+    }
+
+    private mutating func isCredential(_ value: String, named name: some StringProtocol) -> Bool {
+        scanner.isCredential(name: String(name))
+            || CredentialForm.isCredential(Array(value.utf8)[...], named: name)
     }
 
     /// Masks a command line, a connection string or a line of a log, and cuts it after `limit` bytes.
     ///
     /// It searches every form that decoding gives the text, and leaves the rest of the text as it is.
-    package mutating func text(_ text: String, limit: Int? = nil) -> String {
+    package mutating func text(
+        _ text: String,
+        named name: String = "",
+        limit: Int? = nil
+    ) -> String {
         let end = limit.map { text.utf8.count(ofWholeCharactersWithin: $0) } ?? text.utf8.count
-        let searched = Array(
-            text.utf8.prefix(text.utf8.count(ofWholeCharactersWithin: end + Self.lookahead))
-        )
+        let searched = Array(text.utf8).prefix(end + Self.lookahead)
+        let found = credentials(in: searched, named: name).filter { $0.range.lowerBound < end }
+        if found.isEmpty, end == text.utf8.count { return text }
         var result: [UInt8] = []
         var position = 0
-        for (range, value) in credentials(in: String(decoding: searched, as: UTF8.self))
-        where range.lowerBound < end {
+        for (range, value) in found {
             let symbol = hide(value)
             if range.lowerBound >= position {
-                result += searched[position..<range.lowerBound] + symbol.utf8
+                result += searched[position..<range.lowerBound]
+                result += symbol.utf8
             }
             position = max(position, range.upperBound)
         }
@@ -80,19 +107,25 @@ package struct CredentialMask: Sendable {
     }
 
     /// Returns the credentials by their UTF-8 offsets, in order, some of which can overlap.
-    private func credentials(in text: String) -> [(range: Range<Int>, value: String)] {
-        let found = DecodedText.forms(of: text).flatMap { form in
-            let named = CredentialScanner.credentials(in: form.text).map {
-                (range: form.originalRange(of: $0.startIndex..<$0.endIndex), value: String($0))
-            }
-            let repeated = known.flatMap { value in
-                form.text.utf8.ranges(of: value.utf8).map {
-                    (range: form.originalRange(of: $0), value: value)
+    private mutating func credentials(in text: TextBytes, named name: some StringProtocol) -> [(
+        range: Range<Int>, value: String
+    )] {
+        var found: [(range: Range<Int>, value: String)] = []
+        for form in DecodedText.forms(of: text) {
+            var values = scanner.credentials(in: form.text)
+            values += CredentialForm.credentials(in: form.text, named: name)
+            for value in known {
+                var rest = form.text
+                while let start = rest.firstIndex(ofText: value) {
+                    values.append(rest[start...].prefix(value.count))
+                    rest = rest[start...].dropFirst(value.count)
                 }
             }
-            return named.filter { !Self.revealsNothing($0.value) } + repeated
+            found += values.map { (form.originalRange(of: $0.indices), $0.string) }
         }
-        return found.sorted { $0.range.lowerBound < $1.range.lowerBound }
+        return found.filter { !Self.revealsNothing($0.value) }.sorted {
+            $0.range.lowerBound < $1.range.lowerBound
+        }
     }
 
     package mutating func arguments(_ words: [String]) -> [String] {
@@ -102,26 +135,20 @@ package struct CredentialMask: Sendable {
             .map(String.init)
     }
 
-    /// Shortens a line so that it can still be masked.
-    ///
-    /// A URL without its `@` no longer shows which part is the password, so it is cut at its scheme.
+    /// Shortens a line after a whole word, because a part of a credential cannot be recognized.
     package static func shortened(_ line: String, to length: Int) -> String {
-        line.count > length ? withoutUnfinishedURL(line.prefix(length)) + "…" : line
+        line.count > length ? withoutLastWord(line.prefix(length)) : line
     }
 
-    private static func withoutUnfinishedURL(_ text: Substring) -> String {
-        let start = text.lastIndex(of: " ") ?? text.startIndex
-        // A password follows the first colon of `scheme://user:password@` or `user:password@tcp(`.
-        guard let end = text[start...].firstRange(of: "://") ?? text[start...].firstRange(of: ":")
-        else { return String(text) }
-        return String(text[..<end.upperBound])
+    private static func withoutLastWord(_ text: Substring) -> String {
+        (text.lastIndex(of: " ").map { text[...$0] } ?? "") + "…"
     }
 
     /// Masks a line of a stack's history, such as `~ service web: environment TOKEN: a → b; …`.
     package mutating func change(_ stored: String) -> String {
         // A stored line can have been cut inside a password.
         let line =
-            stored.hasSuffix("…") ? Self.withoutUnfinishedURL(stored.dropLast()) + "…" : stored
+            stored.hasSuffix("…") ? Self.withoutLastWord(stored.dropLast()) : stored
         let effect = line.hasSuffix(")") ? line.ranges(of: " (").last?.lowerBound : nil
         var parts: [String] = []
         var isInCredential = false
@@ -129,18 +156,15 @@ package struct CredentialMask: Sendable {
             let field = part.firstMatch(of: #/(?:environment|labels|options) (\S+): /#)
             // A value can contain the separator.
             if isInCredential, !part.contains(": ") { continue }
-            isInCredential =
-                field.map { CredentialName.matches($0.1) || part.contains("PRIVATE KEY-----") }
-                ?? false
-            guard let field, isInCredential else {
+            guard let field else {
+                isInCredential = false
                 parts.append(text(String(part)))
                 continue
             }
-            let values = part[field.range.upperBound...].split(separator: " → ")
-            parts.append(
-                part[..<field.range.upperBound]
-                    + values.map { $0 == "–" ? "–" : hide($0) }.joined(separator: " → ")
-            )
+            let values = part[field.range.upperBound...].split(separator: " → ").map(String.init)
+            let masked = values.map { $0 == "–" ? $0 : value($0, named: field.1) }
+            isInCredential = values.last.map { isCredential($0, named: field.1) } ?? false
+            parts.append(part[..<field.range.upperBound] + masked.joined(separator: " → "))
         }
         return parts.joined(separator: "; ") + line[(effect ?? line.endIndex)...]
     }
@@ -149,6 +173,11 @@ package struct CredentialMask: Sendable {
     package mutating func json(_ json: JSONValue, under key: String = "") -> JSONValue {
         switch json {
         case .object(let members):
+            let earlier = known
+            defer { known = earlier }
+            if let environment = json.environment {
+                learn(environment, in: environment.joined(separator: " "))
+            }
             let hasUserKeys = ["Labels", "labels", "Options"].contains(key)
             return .object(
                 members.map { member in
@@ -174,6 +203,9 @@ package struct CredentialMask: Sendable {
                         + value(String(string[equals...].dropFirst()), named: string[..<equals])
                 )
             case "Err": return .string(text(string))
+            case "Data":
+                let data = String(decoding: Base64.decode(string) ?? [], as: UTF8.self)
+                return text(data) == data ? json : .string(replacement)
             default: return json
             }
         default: return json
@@ -181,7 +213,12 @@ package struct CredentialMask: Sendable {
     }
 
     /// skep's own labels contain specs.
-    mutating func label(_ text: String, named name: String) -> String {
+    mutating func label(_ text: String, named name: String, repeating environment: [String] = [])
+        -> String
+    {
+        let earlier = known
+        defer { known = earlier }
+        learn(environment, in: text)
         guard InternalLabel.contains(name) else { return value(text, named: name) }
         return record(Array(text.utf8)) ?? text
     }
@@ -197,5 +234,12 @@ extension String.UTF8View {
         guard count > limit else { return count }
         let end = self[...index(startIndex, offsetBy: limit)].lastIndex { !UTF8.isContinuation($0) }
         return distance(from: startIndex, to: end ?? startIndex)
+    }
+}
+
+extension JSONValue {
+    /// The variables of a service's spec or of a task's.
+    var environment: [String]? {
+        (self["TaskTemplate"] ?? self)["ContainerSpec"]?["Env"]?.elements.compactMap(\.text)
     }
 }

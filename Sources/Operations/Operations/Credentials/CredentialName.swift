@@ -13,13 +13,25 @@ enum CredentialName {
         "endpoint", "domain", "service", "enabled", "method", "mode", "type", "plugin", "provider",
         "issuer", "realm", "audience", "algorithm", "ttl", "timeout", "expiry", "expiration",
         "lifetime", "seconds", "minutes", "length", "size", "prefix", "policy", "name", "user",
-        "username", "add", "rm",
+        "username", "add", "rm", "mechanism",
     ]
     private static let publicEndings = [
-        "publickey", "routingkey", "cachekey", "proxypass", "clientid",
+        "publickey", "routingkey", "cachekey", "proxypass", "clientid", "maxtokens",
     ]
     /// These URLs have their credential in the path.
     private static let secretEndings = ["webhookurl", "secreturl", "dsnurl"]
+
+    /// The value of such a name is random, but grants no access.
+    private static let identifiers: Set = [
+        "id", "ids", "uuid", "guid", "sha", "md", "hash", "digest", "checksum", "fingerprint",
+        "etag",
+        "commit", "rev", "revision", "version", "build", "release", "public",
+    ]
+
+    static func isIdentifier(_ name: some StringProtocol) -> Bool {
+        let words = name.lowercased().split { !$0.isLetter }
+        return name.hasSuffix("Id") || words.contains { identifiers.contains(String($0)) }
+    }
 
     static func matches(_ name: some StringProtocol) -> Bool {
         let words = withoutTraefikObject(name.lowercased()).split { !$0.isLetter }

@@ -18,58 +18,48 @@ struct DecodedText {
     /// What some bytes at the start of a text stand for.
     private typealias Replacement = (length: Int, bytes: [UInt8])
 
-    let text: String
+    let text: TextBytes
     /// The original offset of each byte and of the end, or `nil` if this is the original.
     private var offsets: [Int]?
 
     /// Returns the text itself, and its form after each step of decoding.
-    static func forms(of text: String) -> [DecodedText] {
+    static func forms(of text: TextBytes) -> [DecodedText] {
         var forms = [DecodedText(text: text)]
         while forms.count <= deepestNesting, let next = forms.last?.decoded { forms.append(next) }
         return forms
     }
 
     /// Returns the UTF-8 offsets that a part of the text has in the original.
-    func originalRange(of part: Range<String.Index>) -> Range<Int> {
-        let start = text.utf8.distance(from: text.startIndex, to: part.lowerBound)
-        let end = text.utf8.distance(from: text.startIndex, to: part.upperBound)
-        return originalOffset(start)..<originalOffset(end)
+    func originalRange(of part: Range<Int>) -> Range<Int> {
+        originalOffset(part.lowerBound)..<originalOffset(part.upperBound)
     }
 
     private func originalOffset(_ offset: Int) -> Int { offsets?[offset] ?? offset }
 
     private var decoded: DecodedText? {
-        guard
-            text.utf8.contains(where: {
-                $0 == Self.escape || $0 == Self.backslash || $0 == Self.tab || $0 == Self.percent
-            })
-        else { return nil }
-        return replacing(Self.formatting) ?? replacing(Self.escapedCharacter)
-            ?? replacing(Self.percentEncoded)
+        replacing(Self.formatting, at: "\t\u{1B}") ?? replacing(Self.escapedCharacter, at: "\\")
+            ?? replacing(Self.percentEncoded, at: "%")
     }
 
-    /// Returns `nil` if the text has nothing to replace.
-    private func replacing(_ replacement: (ArraySlice<UInt8>) -> Replacement?) -> DecodedText? {
-        var rest = Array(text.utf8)[...]
+    /// Tries a replacement at each of the `starts`, and returns `nil` if the text has nothing to replace.
+    private func replacing(_ replacement: (TextBytes) -> Replacement?, at starts: StaticString)
+        -> DecodedText?
+    {
         var bytes: [UInt8] = []
-        var offsets: [Int] = []
-        var isChanged = false
-        while let first = rest.first {
-            let offset = originalOffset(rest.startIndex)
-            if let found = replacement(rest) {
-                bytes += found.bytes
-                offsets += repeatElement(offset, count: found.bytes.count)
-                rest = rest.dropFirst(found.length)
-                isChanged = true
-            } else {
-                bytes.append(first)
-                offsets.append(offset)
-                rest = rest.dropFirst()
-            }
+        var newOffsets: [Int] = []
+        var copiedEnd = 0
+        for index in text.indices where text[index].isOne(of: starts) && index >= copiedEnd {
+            guard let found = replacement(text[index...]) else { continue }
+            bytes += text[copiedEnd..<index]
+            bytes += found.bytes
+            newOffsets += (copiedEnd..<index).lazy.map(originalOffset)
+            newOffsets += repeatElement(originalOffset(index), count: found.bytes.count)
+            copiedEnd = index + found.length
         }
-        offsets.append(originalOffset(rest.startIndex))
-        return isChanged
-            ? DecodedText(text: String(decoding: bytes, as: UTF8.self), offsets: offsets) : nil
+        guard copiedEnd > 0 else { return nil }
+        bytes += text[copiedEnd...]
+        newOffsets += (copiedEnd...text.endIndex).lazy.map(originalOffset)
+        return DecodedText(text: bytes[...], offsets: newOffsets)
     }
 
     /// A screen shows a tab as spaces, and a color code such as `ESC [ 1 ; 31 m` as no text.

@@ -1,10 +1,10 @@
 import Basics
 package import SwarmModel
 
-/// A line of a container's output that has no credentials, and that is short enough to quote.
+/// Text from a spec or from a container's output that has no credentials.
 ///
 /// Reports, alerts and error messages take only this type, and only ``CredentialMask`` creates it.
-package struct MaskedText: Hashable, Sendable, ExpressibleByStringLiteral {
+package struct MaskedText: Hashable, Sendable, ExpressibleByStringLiteral, CustomStringConvertible {
     /// The size in bytes of the longest line, or of the longest string in a JSON line.
     package static let usualLimit = 4 << 10
     /// The size in bytes above which a line is read as text, so that no line delays a frame.
@@ -12,7 +12,33 @@ package struct MaskedText: Hashable, Sendable, ExpressibleByStringLiteral {
 
     package let string: String
 
+    package var description: String { string }
+    package var isEmpty: Bool { string.isEmpty }
+
     fileprivate init(masked: String) { string = masked }
+
+    /// Masks a value of a spec, which has the variables in `environment`.
+    package init(_ value: String, named name: Substring = "", repeating environment: [String] = [])
+    {
+        var mask = CredentialMask()
+        mask.learn(environment, in: value)
+        string = CredentialMask.isRevealed ? value : mask.value(value, named: name)
+    }
+
+    /// Masks a line of a stack's history.
+    init(change line: String, repeating environment: [String]) {
+        var mask = CredentialMask()
+        mask.learn(environment, in: line)
+        string = CredentialMask.isRevealed ? line : mask.change(line)
+    }
+
+    /// Masks an entry such as `NAME=VALUE`.
+    package init(entry: String, separator: String = "=", repeating environment: [String] = []) {
+        let range = entry.firstRange(of: separator) ?? entry.startIndex..<entry.startIndex
+        let value = String(entry[range.upperBound...])
+        let masked = Self(value, named: entry[..<range.lowerBound], repeating: environment)
+        string = entry[..<range.upperBound] + masked.string
+    }
 
     package init(stringLiteral text: String) { self = Self.lines([text], of: nil)[0] }
 
@@ -26,7 +52,7 @@ package struct MaskedText: Hashable, Sendable, ExpressibleByStringLiteral {
 
 extension CredentialMask {
     /// A shorter value, or an ordinary word such as `postgres`, also occurs in text by chance.
-    private static let shortestDistinctValue = 6
+    static let shortestDistinctValue = 6
 
     package init(forOutputOf task: TaskSpec?) {
         let known = (task.map(Self.values) ?? []).filter { value in

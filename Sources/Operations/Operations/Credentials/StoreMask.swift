@@ -35,7 +35,32 @@ package struct StoreMask: Sendable {
         }
         if !configs.isEmpty { masked.mirror(configs: store.configs.map { configs[$0.id] ?? $0 }) }
         masked.mirror(tasks: Array(tasks.values), insteadOf: [])
+        maskSettings(of: &masked)
         return masked
+    }
+
+    /// Masks the objects that only have labels and options, which takes little time.
+    private mutating func maskSettings(of store: inout Store) {
+        var cluster = store.cluster
+        cluster.spec.labels = masked(cluster.spec.labels)
+        let options = masked(cluster.spec.taskLogDriver?.options ?? [:])
+        cluster.spec.taskLogDriver?.options = options
+        if cluster != store.cluster { store.mirror(cluster: cluster) }
+        store.mirror(nodes: maskingLabels(\.spec.labels, of: store.nodes))
+        store.mirror(secrets: maskingLabels(\.spec.labels, of: store.secrets))
+        let networks = maskingLabels(\.spec.labels, of: store.networks)
+        store.mirror(networks: maskingLabels(\.spec.driver.options, of: networks))
+    }
+
+    private mutating func maskingLabels<Object>(
+        _ labels: WritableKeyPath<Object, [String: String]>,
+        of objects: some Sequence<Object>
+    ) -> [Object] {
+        objects.map { object in
+            var copy = object
+            copy[keyPath: labels] = masked(object[keyPath: labels])
+            return copy
+        }
     }
 
     /// Masks log lines with the credentials that their tasks had in the last state.
@@ -60,7 +85,7 @@ package struct StoreMask: Sendable {
 
     private mutating func add(_ task: SwarmTask) {
         let spec = masked(task.spec.value)
-        let labels = masked(task.serviceLabels)
+        let labels = masked(task.serviceLabels, repeating: task.spec.value.container.environment)
         var status = task.status
         status.error = task.shownError
         guard spec != task.spec || labels != task.serviceLabels else { return }
@@ -101,13 +126,19 @@ package struct StoreMask: Sendable {
 
     private mutating func masked(_ spec: ServiceSpec) -> ServiceSpec {
         var copy = spec
-        copy.labels = masked(spec.labels)
+        copy.labels = masked(spec.labels, repeating: spec.task.container.environment)
         copy.task = masked(spec.task).value
         return copy
     }
 
-    private mutating func masked(_ labels: [String: String]) -> [String: String] {
-        Dictionary(uniqueKeysWithValues: labels.map { ($0, mask.label($1, named: $0)) })
+    private mutating func masked(_ labels: [String: String], repeating environment: [String] = [])
+        -> [String: String]
+    {
+        Dictionary(
+            uniqueKeysWithValues: labels.map {
+                ($0, mask.label($1, named: $0, repeating: environment))
+            }
+        )
     }
 
     private mutating func masked(_ template: TaskSpec) -> Shared<TaskSpec> {

@@ -136,7 +136,7 @@ extension StackLog {
         var old: [Config] = []
         var kept: [Config] = []
         for entry in entries {
-            guard let config = store.config(named: StackEntry.name(entry.number, of: stack)) else {
+            guard let config = entry.configName.flatMap({ store.config(named: $0) }) else {
                 continue
             }
             if entry.number > lastNumber + 1 - Self.length || entry.number == lastGood?.number {

@@ -21,17 +21,15 @@ package struct RecoveryPlan: Sendable {
         package var name: String
         /// The address of the manager's Raft port.
         package let address: String
-        /// Whether it was the leader when skep last read the swarm.
-        package let wasLeader: Bool
+
         package var state = State.unreachable
         /// The engine's error, or the reason why it is unreachable.
         package var detail = ""
 
-        package init(id: NodeID, name: String, address: String, wasLeader: Bool) {
+        package init(id: NodeID, name: String, address: String) {
             self.id = id
             self.name = name
             self.address = address
-            self.wasLeader = wasLeader
         }
 
         /// Updates the state from an `/info` response, or returns `false` if the response is from
@@ -86,15 +84,11 @@ package struct RecoveryPlan: Sendable {
         managers.filter { states.contains($0.state) }
     }
 
-    /// The manager that most likely has the newest state.
+    /// The managers that run without a leader, or may, any of which can have the newest changes.
     ///
-    /// Without a leader, the Engine API does not report a Raft index. A leader has every committed
-    /// entry, so the last known leader is the best choice. Docker cannot force a new cluster on a
-    /// manager that failed to start (moby: daemon/cluster/swarm.go, `Init`).
-    package var bestSurvivor: Member? {
-        let survivors = managers(.noLeader)
-        return survivors.first(where: \.wasLeader) ?? survivors.first
-    }
+    /// The Engine API does not report a Raft index, and the last leader that skep has seen may have
+    /// been cut off before the others stopped.
+    package var survivors: [Member] { managers(.noLeader, .running) }
 
     package func rejection(ofForcing manager: Member?) -> Rejection? {
         if !managers(.hasLeader).isEmpty { return .quorumExists }

@@ -15,13 +15,12 @@ package struct ReleaseBookkeeping: Sendable {
     package private(set) var removals: [ClusterCommand] = []
 
     /// `isRollback` is needed only for a rollback that looks like an ordinary update.
-    ///
-    /// `removesOrphans` reads all configs, so a series of changes should set it only once.
+
     package init(
         around command: ClusterCommand,
         isRollback: Bool = false,
         isAutomatic: Bool = false,
-        removesOrphans: Bool = true,
+
         by author: String? = nil,
         in store: Store,
         now: Moment
@@ -57,10 +56,10 @@ package struct ReleaseBookkeeping: Sendable {
                 in: store
             )
         case .removeService(let id): obsolete = ReleaseRecord.configs(of: id, in: store)
-        case .updateNode: break
+
         default: return
         }
-        if removesOrphans { obsolete += ReleaseRecord.orphans(in: store, now: now) }
+
         removals = obsolete.map { .removeConfig($0.id) }
     }
 

@@ -225,17 +225,6 @@ package struct ReleaseRecord: Codable, Sendable {
     }
 
     package static func isRecord(_ config: Config) -> Bool { config.spec.labels[label] != nil }
-
-    /// The records of services that no longer exist.
-    package static func orphans(in store: Store, now: Moment) -> [Config] {
-        store.configs { config in
-            // An engine's service list can lag behind its config list.
-            guard let id = config.spec.labels[label].flatMap({ ServiceID($0) }) else {
-                return false
-            }
-            return store.service(id) == nil && now - config.meta.createdAt > .seconds(10)
-        }
-    }
 }
 
 extension Service {

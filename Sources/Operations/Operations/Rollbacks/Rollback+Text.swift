@@ -58,7 +58,9 @@ extension LocalizedText {
     /// The way past the last rollback of a service or a stack.
     init(undoing name: String, furtherTo number: Int?) {
         self =
-            number.map { "To go further back, run skep rollout undo \(name) --to \($0)" }
+            number.map {
+                "To go further back, run skep rollout undo \(QuotedCommand.quoted(name)) --to \($0)"
+            }
             ?? "No earlier release is known to be good"
     }
 }

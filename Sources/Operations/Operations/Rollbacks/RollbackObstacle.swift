@@ -10,6 +10,7 @@ package enum RollbackObstacle: Error, Hashable, Sendable {
     case missingSecret(String)
     case missingConfig(String)
     case missingNetwork(String)
+    case deletedCredentials
     case portInUse(EngineError)
     case noMatchingNode(constraints: [String])
 
@@ -28,7 +29,9 @@ package enum RollbackObstacle: Error, Hashable, Sendable {
         // The Engine API does not list the swarm's ID of a built-in network, which has no recorded name.
         let removedNetworks = spec.task.networks.filter { store.network($0.target) == nil }
             .compactMap { networks[$0.target.description] }
-        if let secret = container.secrets.first(where: { store.secret($0.id) == nil }) {
+        if RemovedServiceRecords.hasCleaned(spec) {
+            self = .deletedCredentials
+        } else if let secret = container.secrets.first(where: { store.secret($0.id) == nil }) {
             self = .missingSecret(secret.name)
         } else if let config = container.configs.first(where: { store.config($0.id) == nil }) {
             self = .missingConfig(config.name)
@@ -52,6 +55,8 @@ package enum RollbackObstacle: Error, Hashable, Sendable {
         case .missingSecret(let name): "secret \(name) no longer exists. Create it again first"
         case .missingConfig(let name): "config \(name) no longer exists. Create it again first"
         case .missingNetwork(let name): "network \(name) no longer exists. Create it again first"
+        case .deletedCredentials:
+            "skep deleted its credentials after the service was removed. Deploy that release's stack file instead"
         case .portInUse(let error): "\(error.message). Free the port first"
         case .noMatchingNode(let constraints):
             "no node matches \(constraints.joined(separator: ", ")). Add or label a node first"

@@ -16,6 +16,9 @@ extension StackEntry {
     private static let version: Int64 = 1
     /// Swarm rejects a config of more than 500 KiB before Docker 24.
     private static let maximumBytes = 500_000
+    private static let specKeys = [
+        "Services", "Networks", "Before", "LastGood", "Releases", "Uncertain",
+    ]
     static let maximumLines = 40
     private static let maximumLineLength = 300
 
@@ -49,7 +52,11 @@ extension StackEntry {
         self.init(by: OperationOwner(author: json["By"]?.text ?? "", startedAt: moment))
         self.number = number
         guard hasValidNumber else { return nil }
+        configName = config.name
         createdAt = config.meta.createdAt
+        if let age = json["SwarmAge"]?["\(store.cluster.id)"]?.integer {
+            createdAt = min(createdAt, store.cluster.meta.createdAt + .nanoseconds(age))
+        }
         files = json.texts("Files")
         message = json["Message"]?.text ?? ""
         summary = json.texts("Changes")
@@ -59,11 +66,7 @@ extension StackEntry {
         }
         format = .resultOnly
 
-        let parts = json.texts("Parts").uniqued().flatMap {
-            store.config(named: $0)?.spec.data ?? []
-        }
-        let whole = parts.isEmpty ? json : try? JSONValue(bytes: parts)
-        if json["Version"]?.integer == Self.version, let whole {
+        if json["Version"]?.integer == Self.version, let whole = Self.whole(json, in: store) {
             try? readSpecs(whole, of: config.stack)
         }
         let stored = json["Restores"]?.integer.flatMap { Int32(exactly: $0) }.map(Int.init)
@@ -71,6 +74,21 @@ extension StackEntry {
         isAutomatic = json["Automatic"] == .bool(true)
         // An entry is written before its networks, secrets and configs have IDs.
         transformSpecs { [networks] in $0.adapted(to: nil, networks: networks, in: store) }
+    }
+
+    /// The whole entry as it was written, or `nil` if it is damaged or from a newer skep.
+    static func contents(of config: Config, in store: Store) -> JSONValue? {
+        guard let json = try? JSONValue(bytes: config.spec.data),
+            json["Version"]?.integer ?? version == version
+        else { return nil }
+        return whole(json, in: store)
+    }
+
+    private static func whole(_ json: JSONValue, in store: Store) -> JSONValue? {
+        let parts = json.texts("Parts").uniqued().flatMap {
+            store.config(named: $0)?.spec.data ?? []
+        }
+        return parts.isEmpty ? json : try? JSONValue(bytes: parts)
     }
 
     private var numberInMessage: Int? {
@@ -111,37 +129,64 @@ extension StackEntry {
 
     /// Returns the config that stores the entry, and the configs with its specs if they do not fit.
     func configs(of stack: String) -> (entry: ConfigSpec, parts: [ConfigSpec]) {
-        func config(_ name: String, _ value: String, _ data: [UInt8]) -> ConfigSpec {
+        let json = JSONValue.object(header.members + ((try? encodedSpecs().members) ?? []))
+        let labels = [
+            StackLabel.namespace: stack, Self.label: "\(number)",
+            Self.outcomeLabel: outcome.rawValue,
+        ]
+        // An atomic deployment and its undo have the same time.
+        let time = String(moment.nanoseconds, radix: 36) + (restores == nil ? "" : "u")
+        return Self.configs(
+            storing: json,
+            in: ConfigSpec(name: Self.name(number, of: stack), labels: labels, data: []),
+            partSeries: "\(stack.prefix(36))_deploy.\(time)"
+        )
+    }
+
+    /// The commands that give the entry other contents, which needs a new config with a new name.
+    func replacing(_ config: Config, with contents: JSONValue, in store: Store) -> [ClusterCommand]
+    {
+        var json = contents
+        // The new config's own time would put the entry after the releases that it has sent.
+        let age = createdAt - store.cluster.meta.createdAt
+        json["SwarmAge"] = ["\(store.cluster.id)": JSONValue(age.nanoseconds)]
+        var copy = config.spec
+        copy.name =
+            "\((config.stack ?? "").prefix(36))_deploy.\(number).\("\(config.id)".prefix(6))"
+        let (entry, parts) = Self.configs(storing: json, in: copy, partSeries: copy.name)
+        let oldParts = Self.parts(of: config).compactMap { store.config(named: $0) }
+        return (parts + [entry]).map(ClusterCommand.createConfig)
+            + ([config] + oldParts.filter(Self.isPart)).map { .removeConfig($0.id) }
+    }
+
+    private static func configs(storing json: JSONValue, in empty: ConfigSpec, partSeries: String)
+        -> (
+            entry: ConfigSpec, parts: [ConfigSpec]
+        )
+    {
+        var entry = empty
+        entry.data = json.compactBytes
+        guard entry.data.count > maximumBytes else { return (entry, []) }
+        var labels = [label: partValue]
+        labels[StackLabel.namespace] = entry.labels[StackLabel.namespace]
+        let parts = stride(from: 0, to: entry.data.count, by: maximumBytes).map { start in
             ConfigSpec(
-                name: name,
-                labels: [StackLabel.namespace: stack, Self.label: value],
-                data: data
+                name: "\(partSeries).\(start / maximumBytes + 1)",
+                labels: labels,
+                data: Array(entry.data[start...].prefix(maximumBytes))
             )
         }
-        var data = JSONValue.object(header.members + ((try? encodedSpecs().members) ?? []))
-            .compactBytes
-        var parts: [ConfigSpec] = []
-        if data.count > Self.maximumBytes {
-            // An atomic deployment and its undo have the same time.
-            let time = String(moment.nanoseconds, radix: 36) + (restores == nil ? "" : "u")
-            for start in stride(from: 0, to: data.count, by: Self.maximumBytes) {
-                let name = "\(stack.prefix(36))_deploy.\(time).\(parts.count + 1)"
-                parts.append(
-                    config(name, Self.partValue, Array(data[start...].prefix(Self.maximumBytes)))
-                )
-            }
-            var json = header
-            json["Parts"] = .array(parts.map { .string($0.name) })
-            data = json.compactBytes
-        }
-        var entry = config(Self.name(number, of: stack), "\(number)", data)
-        entry.labels[Self.outcomeLabel] = outcome.rawValue
+        var header = JSONValue.object(json.members.filter { !specKeys.contains($0.key) })
+        header["Parts"] = JSONValue(parts.map(\.name))
+        entry.data = header.compactBytes
         return (entry, parts)
     }
 
     /// The command that stores the outcome and the accepted changes, or `nil` if they are stored.
     func labeling(of stack: String, in store: Store) -> ClusterCommand? {
-        guard let config = store.config(named: Self.name(number, of: stack)) else { return nil }
+        guard let config = store.config(named: configName ?? Self.name(number, of: stack)) else {
+            return nil
+        }
         var labels = config.spec.labels
         let isFinal = outcome != .unknown && outcome != .inProgress
         labels[Self.outcomeLabel] = isFinal ? outcome.rawValue : nil

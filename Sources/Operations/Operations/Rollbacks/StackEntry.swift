@@ -25,7 +25,7 @@ package struct StackEntry: HistoryEntry, Hashable, Sendable {
     package var files: [String] = []
     package var message = ""
     /// The changes as text, one per line.
-    package var summary: [String] = []
+    var summary: [String] = []
     /// All services after the entry by name, or `nil` if they were not stored or use a newer format.
     package var specs: [String: ServiceSpec]?
     /// The stored outcome.
@@ -37,6 +37,8 @@ package struct StackEntry: HistoryEntry, Hashable, Sendable {
     /// Whether the entry is the undo that a failed atomic deployment ran automatically.
     var isAutomatic = false
 
+    /// The config that the entry was read from.
+    var configName: String?
     var format = Format.writtenFirst
     var changes: [ServiceChange] = []
     /// The IDs of the services whose changes the engine has accepted, by name.
@@ -59,13 +61,21 @@ package struct StackEntry: HistoryEntry, Hashable, Sendable {
 
     /// The stored entries of a stack, oldest first.
     package static func all(of stack: String, in store: Store) -> [StackEntry] {
-        store.configs { $0.stack == stack && isRecord($0) }
-            .compactMap { StackEntry($0, in: store) }
+        let stored = store.configs { $0.stack == stack && isRecord($0) }
+            .sorted { $0.meta.version < $1.meta.version }.compactMap { StackEntry($0, in: store) }
+        // An entry has two configs if skep was interrupted while it replaced one.
+        return Dictionary(stored.map { ($0.number, $0) }) { _, newer in newer }.values
             .sorted { $0.number < $1.number }
     }
 
     /// All services after the entry, sorted by name.
     package var services: [ServiceSpec] { (specs ?? [:]).values.sorted { $0.name < $1.name } }
+
+    package var shownSummary: [MaskedText] {
+        let specs = changes.flatMap { [$0.before, $0.sent] }.compactMap(\.self)
+        let environment = specs.flatMap(\.task.container.environment)
+        return summary.map { MaskedText(change: $0, repeating: environment) }
+    }
 
     var changesNothing: Bool { changes.isEmpty && !isPartial && specs != nil }
 

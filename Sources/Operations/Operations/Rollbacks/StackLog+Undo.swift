@@ -244,7 +244,7 @@ extension StackLog {
             throw question("Swarm may have forgotten the last good release of \(names)", undo)
         }
         throw .impossible(
-            "Swarm may have forgotten the last good release of \(names). To return to deployment \(number), run skep rollout undo \(stack) --to \(number)"
+            "Swarm may have forgotten the last good release of \(names). To return to deployment \(number), run skep rollout undo \(QuotedCommand.quoted(stack)) --to \(number)"
         )
     }
 
@@ -282,7 +282,7 @@ extension StackLog {
             "an earlier deployment has failed too, and \(Amount.list(skipping.map(\.name).uniqued())) would skip a release that worked"
         if case .deployment(let number, _) = rollback.destination {
             reason =
-                "\(reason). To return to deployment \(number), run skep rollout undo \(stack) --to \(number)"
+                "\(reason). To return to deployment \(number), run skep rollout undo \(QuotedCommand.quoted(stack)) --to \(number)"
         }
         throw question(reason, undo)
     }
@@ -346,7 +346,7 @@ extension StackLog {
 
     private var noEarlierDeployment: Rejection {
         .impossible(
-            "it has no earlier good deployment. Run skep rollout history \(stack), and choose one with --to."
+            "it has no earlier good deployment. Run skep rollout history \(QuotedCommand.quoted(stack)), and choose one with --to."
         )
     }
 

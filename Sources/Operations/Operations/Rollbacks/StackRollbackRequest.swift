@@ -90,7 +90,7 @@ package struct StackRollbackRequest: Hashable, Sendable {
                 return nil
             }
             return
-                "its unfinished deployment has left nothing to restore. End it with skep rollout abort \(stack)."
+                "its unfinished deployment has left nothing to restore. End it with skep rollout abort \(QuotedCommand.quoted(stack))."
         case .previous:
             return
                 "its last deployment has left nothing to restore, because it was rejected, is already rolled back or changed only jobs. \(log.advice(goingPast: rollback.restores))"

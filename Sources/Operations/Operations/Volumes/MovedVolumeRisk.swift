@@ -43,7 +43,7 @@ struct MovedVolumeRisk {
         if record.isRestoring {
             reason =
                 "The restore of volume \(record.volume) has not finished, so \(spec.name) would start on partial data."
-            remedy = "Run skep volume restore \(record.volume) FILE again."
+            remedy = "Run skep volume restore \(QuotedCommand.quoted(record.volume)) FILE again."
             return
         }
         let name = node.displayName

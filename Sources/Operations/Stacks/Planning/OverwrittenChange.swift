@@ -54,7 +54,9 @@ package struct OverwrittenChanges {
         guard let previous = service.previousSpec?.withoutMarker else { return [:] }
         let last = SpecDifference.between(previous, service.userSpec, network: name)
         let back = fields.filter { field in
-            last.contains { $0.field == field.field && $0.old == field.new && $0.new == field.old }
+            last.contains {
+                $0.field == field.field && $0.before == field.after && $0.after == field.before
+            }
         }
         return Dictionary(back.map { ($0.field, .lastChange) }) { first, _ in first }
     }

@@ -24,7 +24,7 @@ package struct StackPlanLine: Hashable, Sendable {
 extension SpecDifference {
     /// The difference as text, such as `image: web:1 → web:2`.
     fileprivate var text: String {
-        "\(field): \(old.isEmpty ? "–" : old) → \(new.isEmpty ? "–" : new)"
+        "\(field): \(old.isEmpty ? "–" : old.string) → \(new.isEmpty ? "–" : new.string)"
     }
 }
 
@@ -143,21 +143,13 @@ extension StackPlan.Item {
         }
     }
 
-    /// The item to show to people.
-    package var withoutCredentials: Self {
-        guard case .change(let fields, let effect) = change else { return self }
-        var item = self
-        item.change = .change(fields.map(\.withoutCredentials), effect)
-        return item
-    }
-
     /// The plan line in English, without translation.
     package var text: String { line.text }
 }
 
 extension SpecDifference {
     fileprivate var isScalingDown: Bool {
-        guard field == "replicas", let old = UInt64(old), let new = UInt64(new) else {
+        guard field == "replicas", let old = UInt64(old.string), let new = UInt64(new.string) else {
             return false
         }
         return new < old

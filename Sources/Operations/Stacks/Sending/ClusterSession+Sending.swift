@@ -21,7 +21,8 @@ package enum ReleaseAuthor {
 extension ClusterSession {
     /// Sends a command and updates the stored history of the service's releases.
     ///
-    /// See ``ReleaseBookkeeping`` for `isRollback` and `removesOrphans`.
+    /// See ``ReleaseBookkeeping`` for `isRollback`. `removesOrphans` reads all of skep's records, so a
+    /// series of changes should set it only once.
     package func send(
         _ admitted: AdmittedCommand,
         options: RequestOptions = RequestOptions(),
@@ -48,6 +49,11 @@ extension ClusterSession {
             _ = await service(id, after: version)
         }
         return outcome
+    }
+
+    /// Writes or removes one of skep's own configs.
+    func sendRecord(_ write: ClusterCommand) async throws(EngineError) {
+        _ = try await perform(write)
     }
 
     func sendPreparation(_ write: ClusterCommand) async throws(EngineError) {
@@ -139,7 +145,6 @@ extension ClusterSession {
             around: command,
             isRollback: isRollback,
             isAutomatic: isAutomatic,
-            removesOrphans: removesOrphans,
             by: command.service == nil ? nil : ReleaseAuthor.current,
             in: snapshot.store,
             now: snapshot.now
@@ -159,10 +164,15 @@ extension ClusterSession {
         if let writeError, writeError.status != 409 {
             outcome.warnings.append("the release history was not saved: \(writeError.message)")
         }
-        // Remove no records if any object could not be decoded, because such a service looks like
-        // one that was removed.
-        guard writeError == nil, snapshot.unreadable.isEmpty else { return outcome }
+        guard writeError == nil else { return outcome }
         for removal in bookkeeping.removals { _ = try? await perform(removal) }
+        if removesOrphans, command.changesServiceOrNode {
+            var removedStack: String?
+            if case .removeService(let id) = command {
+                removedStack = snapshot.store.service(id)?.stack
+            }
+            try? await deleteRecordsOfRemovedServices(in: snapshot, excludedStack: removedStack)
+        }
         return outcome
     }
 
@@ -211,7 +221,6 @@ extension ClusterSession {
         recorded.commands = request.commands.flatMap { command in
             let write = ReleaseBookkeeping(
                 around: command,
-                removesOrphans: false,
                 in: snapshot.store,
                 now: snapshot.now
             )

@@ -166,6 +166,8 @@ package actor ContainerRuntime: ReplicaEngine {
         await engine.connection.close()
     }
 
+    package func volumeNames() async throws -> [String] { try await engine.volumes() }
+
     package func removeEverything() async throws {
         stopWork()
         let containers = try await engine.containers().compactMap { $0["Id"]?.text }

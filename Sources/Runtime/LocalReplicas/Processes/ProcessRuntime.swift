@@ -117,6 +117,15 @@ package actor ProcessRuntime: ReplicaRuntime {
         listener?.finish()
     }
 
+    package func volumeNames() -> [String] {
+        let root = settings.directory + "/volumes"
+        return Files.names(in: root).flatMap { node in
+            Files.names(in: "\(root)/\(node)").filter {
+                !Files.names(in: "\(root)/\(node)/\($0)").isEmpty
+            }
+        }
+    }
+
     package func removeEverything() async {
         let tasks = localReplicas.keys.sorted()
         for task in tasks { stop(task, .init(signal: UInt8(SIGKILL), grace: .zero)) }

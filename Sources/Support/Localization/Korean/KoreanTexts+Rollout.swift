@@ -300,5 +300,7 @@ extension KoreanTexts {
             모든 태스크를 동시에 교체합니다. 서비스 설정은 바뀌지 않습니다.
         automatic rollback
             자동 롤백
+        skep deleted its credentials after the service was removed. Deploy that release's stack file instead
+            서비스가 삭제된 뒤 skep이 자격 증명을 지웠습니다. 대신 그 릴리스의 스택 파일을 배포하세요
         """#
 }

@@ -190,10 +190,10 @@ extension KoreanTexts {
             여기서는 그 엔진에 skep attach를 한 뒤 :unlock KEY를 씁니다.
         the old token stops working immediately
             이전 토큰은 바로 무효가 됩니다
-        A restarted manager stays locked until you run :unlock NODE KEY. To see the key, run :unlock-key.
-            다시 시작한 매니저는 :unlock 노드 키 로 풀어야 합니다. 키는 :unlock-key 로 봅니다.
-        A restarted manager stays locked until you run :unlock KEY on it. To see the key, run :unlock-key.
-            다시 시작한 매니저는 그 매니저에서 :unlock 키 로 풀어야 합니다. 키는 :unlock-key 로 봅니다.
+        A restarted manager stays locked until you run :unlock NODE KEY. The next page shows the key.
+            다시 시작한 매니저는 :unlock 노드 키 로 풀어야 합니다. 다음 화면에 키가 표시됩니다.
+        A restarted manager stays locked until you run :unlock KEY on it. The next page shows the key.
+            다시 시작한 매니저는 그 매니저에서 :unlock 키 로 풀어야 합니다. 다음 화면에 키가 표시됩니다.
         Press c to copy it.
             c로 복사합니다.
         quorum recovery
@@ -214,10 +214,6 @@ extension KoreanTexts {
             %@에서 docker swarm unlock을 실행하세요. 잃는 것이 없습니다.
         Check that %@ can reach each other on their manager port (TCP 2377 by default).
             %@ 사이에 매니저 포트(기본값 TCP 2377)가 연결되는지 확인하세요.
-        It was the last known leader.
-            마지막으로 확인된 리더입니다.
-        It may lack the latest changes.
-            최신 변경이 빠져 있을 수 있습니다.
         Only if the other managers are permanently lost, run %@. %@
             다른 매니저를 영구히 잃은 경우에만 %@ 명령을 실행하세요. %@
         Return to three managers: skep promote %@
@@ -250,5 +246,11 @@ extension KoreanTexts {
             실행 중이지만 엔진에 연결할 수 없음: %@
         unreachable: %@
             연결 불가: %@
+        Waiting for the key. If it does not appear, run docker swarm unlock-key on a manager.
+            키를 기다리는 중입니다. 표시되지 않으면 매니저에서 docker swarm unlock-key 명령을 실행하세요.
+        skep cannot tell which of %@ has the latest changes. Run %@ on each, and choose the highest logterm, then the highest index.
+            %@ 중 어느 매니저에 최신 변경 내용이 있는지 skep은 알 수 없습니다. 각각에서 %@ 명령을 실행해 logterm이 가장 큰 매니저를, 같으면 index가 가장 큰 매니저를 고르세요.
+        It may lack the latest changes, so first check on the other machines that no manager runs there.
+            최신 변경 내용이 없을 수 있으니 먼저 다른 컴퓨터에서 매니저가 실행 중이 아닌지 확인하세요.
         """#
 }

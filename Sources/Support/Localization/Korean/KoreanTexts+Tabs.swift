@@ -1,7 +1,5 @@
 extension KoreanTexts {
     static let tabs = #"""
-        opening %@ …
-            %@ 여는 중 …
         Next tab
             다음 탭
         Previous tab
@@ -42,8 +40,6 @@ extension KoreanTexts {
             ▲ %@ ready 아님
         open a simulated copy of this swarm in a new tab, to try changes and faults
             이 스웜의 시뮬레이션 사본을 새 탭에서 열어 변경과 장애 시험하기
-        copying the swarm …
-            스웜을 복사하는 중 …
         COPY from %@
             %@의 사본
         about this copy
@@ -82,5 +78,15 @@ extension KoreanTexts {
             사본에서는 URL에 프로브를 보낼 수 없습니다. :probe PORT를 쓰세요
         plugins do not run in a copy, because they could reach the real swarm
             플러그인은 실제 스웜에 접근할 수 있으므로 사본에서는 실행되지 않습니다
+        Open %@
+            %@ 열기
+        Copy the swarm
+            스웜 복사
+        Keys are ignored until the tab opens.
+            탭이 열릴 때까지 키 입력을 무시합니다.
+        ^c: cancel
+            ^c: 취소
+        Esc: close
+            Esc: 닫기
         """#
 }

@@ -9,6 +9,7 @@ struct HookServer: Sendable {
         let uri: String
         let type: String
         let body: String
+        var authorization: String?
     }
 
     fileprivate final class Log: Sendable {
@@ -60,7 +61,8 @@ private final class HookHandler: ChannelInboundHandler {
             let call = HookServer.Call(
                 uri: head?.uri ?? "",
                 type: head?.headers.first(name: "Content-Type") ?? "",
-                body: body
+                body: body,
+                authorization: head?.headers.first(name: "Authorization")
             )
             let number = log.calls.withLock { calls in
                 calls.append(call)

@@ -24,7 +24,10 @@ final class ServedSwarm: Sendable {
     func removeLocalCluster() async {
         server.end()
         _ = try? await Command(
-            [Installed.skep, "local", "down", "--state", directory.path + "/cluster"],
+            [
+                Installed.skep, "local", "down", "--accept", "data", "--state",
+                directory.path + "/cluster",
+            ],
             environment: environment
         ).run()
     }

@@ -197,6 +197,22 @@ struct FailureScenarioTests {
         #expect(driver.prompt?.error == "usage: join-token worker|manager")
     }
 
+    @Test func `a change of the unlock key shows the new key, and never the old one`() {
+        var scenario = Scenario()
+        for (line, key, outdated) in [
+            ("lock on", "SWMKEY-1-a", "disabled"),
+            ("rotate unlock-key", "SWMKEY-1-b", "SWMKEY-1-a"),
+        ] {
+            _ = scenario.agree(line)
+            #expect(!scenario.driver.text.contains(outdated))
+            var cluster = scenario.demo.builder.store.cluster
+            (cluster.spec.locksManagers, cluster.unlockKey) = (true, key)
+            scenario.demo.builder.store.mirror(cluster: cluster)
+            scenario.driver.show(scenario.demo.builder)
+            #expect(scenario.driver.text.contains(key))
+        }
+    }
+
     @Test func `rotates tokens, and locks and unlocks managers`() {
         var scenario = Scenario()
         #expect(scenario.agree("rotate worker") == [.rotateJoinToken(.worker)])

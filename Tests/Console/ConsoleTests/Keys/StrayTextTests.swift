@@ -51,6 +51,14 @@ struct StrayTextTests {
         #expect(driver.takeCommands() == [])
     }
 
+    @Test(arguments: [("y", 1), ("y\n", 1), ("y:", 1), ("yarn build\n", 0)])
+    func `a y confirms unless it starts a word`(text: String, commands: Int) {
+        var driver = driver(on: "restart shop_web")
+        write(text, in: &driver)
+        driver.pass(.seconds(1))
+        #expect(driver.takeCommands().count == commands)
+    }
+
     @Test(arguments: ["jr\n", "s8\n"])
     func `quick shortcuts still work`(keys: String) {
         var driver = driver(on: "services")

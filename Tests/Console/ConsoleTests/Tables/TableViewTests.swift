@@ -209,6 +209,19 @@ struct TableViewTests {
         #expect(texts[1].contains("\"a\"\"b,c\\\""))
     }
 
+    @Test(arguments: [("=1+1", ",'=1+1,"), ("@SUM(1,2)", ",\"'@SUM(1,2)\","), ("a;-b", ",a;'-b,")])
+    func `no cell of a CSV export starts a formula`(stack: String, cell: String) {
+        var builder = demo.builder
+        builder.service("a", replicas: 1, image: "x:1") { $0.labels[StackLabel.namespace] = stack }
+        var driver = ConsoleDriver(builder)
+        driver.command("services")
+        driver.command("export csv")
+        guard case .save(let text, _)? = driver.takeEffects().last else {
+            return #expect(Bool(false))
+        }
+        #expect(text.string.contains(cell))
+    }
+
     @Test func `copies the selected name or all marked names to the clipboard`() {
         var driver = driver("services")
         driver.type("/shop_web<enter>c")

@@ -23,11 +23,10 @@ struct TabTests {
         @discardableResult
         mutating func open(
             _ cluster: ClusterBuilder,
-            theme: String = "dark",
-            for client: TabID? = nil
+            theme: String = "dark"
         ) -> TabID {
             let settings = ConsoleSettings(themeNames: ["dark", "nord"], themeName: theme)
-            let (id, effects) = tabs.open(settings, for: client)
+            let (id, effects) = tabs.open(settings)
             self.effects += effects
             ids.append(id)
             show(cluster, in: id)
@@ -216,8 +215,32 @@ struct TabTests {
         var driver = two()
         _ = driver.take()
         driver.type(":attach tcp://10.0.0.9:2375<enter>")
-        #expect(driver.take() == [.open("tcp://10.0.0.9:2375", client: driver.ids[1])])
-        #expect(driver.text.contains("opening tcp://10.0.0.9:2375 …"))
+        #expect(driver.take() == [.open("tcp://10.0.0.9:2375")])
+        #expect(driver.text.contains("Open tcp://10.0.0.9:2375"))
+    }
+
+    @Test(arguments: ["rehearse", "attach other"])
+    func `no key reaches the old tab while another one opens, or after that has failed`(
+        line: String
+    ) {
+        var driver = two()
+        driver.type(":\(line)<enter>")
+        _ = driver.take()
+        driver.type("<esc>:scale shop_web=0<enter><enter>")
+        driver.send(.input(.paste("skep scale shop_web=0")))
+        driver.tabs.failOpening("no route")
+        driver.type("<enter>:scale shop_web=0<enter><enter>")
+        #expect(driver.take() == [] && driver.text.contains("no route"))
+        driver.type("<esc>:scale shop_web=0<enter><enter>")
+        #expect(driver.take() != [])
+    }
+
+    @Test func `a canceled tab is no longer awaited`() {
+        var driver = two()
+        driver.type(":attach one<enter>")
+        let canceled = driver.tabs.awaitedRequest
+        driver.type("^c:attach two<enter>")
+        #expect(driver.take().contains(.open("two")) && driver.tabs.awaitedRequest != canceled)
     }
 
     @Test func `replacing a tab keeps the other tabs in place`() {
@@ -226,15 +249,15 @@ struct TabTests {
         driver.type(":tab 1<enter>")
         _ = driver.take()
         driver.ask(.exchange("lesson:ports"), in: client)
-        #expect(driver.take() == [.open("lesson:ports", client: client)])
+        #expect(driver.take() == [.open("lesson:ports")])
         #expect(driver.ids.count == 2)
-        driver.open(DemoCluster().builder, for: client)
+        driver.open(DemoCluster().builder)
         #expect(driver.take().contains(.end(client)))
         #expect(driver.tabs.tabs.map(\.id) == [driver.ids[2], driver.ids[1]])
         #expect(driver.tabs.focusedID == driver.ids[2])
         // A tab that opens an additional tab stays open.
         driver.type(":attach other<enter>")
-        driver.open(DemoCluster().builder, for: driver.ids[2])
+        driver.open(DemoCluster().builder)
         #expect(driver.tabs.tabs.count == 3)
     }
 

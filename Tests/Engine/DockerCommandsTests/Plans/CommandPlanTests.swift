@@ -25,7 +25,9 @@ import Testing
     /// Formats each change as `kind object name: field old → new, …`.
     private func tokens(_ plan: CommandPlan) -> [String] {
         plan.changes.map { change in
-            let fields = change.differences.map { "\($0.field) \($0.old) → \($0.new)" }
+            let fields = change.differences.map {
+                "\($0.field) \($0.before.unmasked) → \($0.after.unmasked)"
+            }
             return "\(change.kind) \(change.object) \(change.name): "
                 + fields.joined(separator: ", ")
         }

@@ -42,7 +42,7 @@ final class LocalMachine: Sendable {
         try await machine.startSkep()
         try await body(machine)
         try await machine.killSkep()
-        try await machine.run("skep local down --state $HOME/state")
+        try await machine.run("skep local down --accept data --state $HOME/state")
         #expect(
             try await machine.run(
                 "ls -d /dev/shm/skep-* $HOME/state 2>&-; pgrep -x 'sleep|httpd'; :"

@@ -176,7 +176,7 @@ extension LocalReplicaTests {
             try await machine.wait("\(own) volume rm data", for: "data")
             #expect(try await machine.run("engine volume ls -q") == "theirs")
             try await machine.killSkep()
-            try await machine.run("skep local down --state $HOME/state")
+            try await machine.run("skep local down --accept data --state $HOME/state")
             #expect(try await machine.run("engine volume ls -q") == "theirs")
             try await machine.startSkep()
         }

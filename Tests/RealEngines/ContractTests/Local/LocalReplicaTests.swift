@@ -116,7 +116,9 @@ struct LocalReplicaTests {
             try await machine.waitForReplicas(1, of: "web")
             try await machine.run("skep status")
             try await machine.killSkep()
-            try await machine.run("skep local down --state $HOME/state; rm -f $HOME/state")
+            try await machine.run(
+                "skep local down --accept data --state $HOME/state; rm -f $HOME/state"
+            )
             try await machine.startSkep()
         }
     }

@@ -72,7 +72,7 @@ enum SwarmPlans {
             ("certificate rotations", { "\($0.certificateRotations)" }),
         ]
         return fields.map { SpecDifference($0.0, $0.1(old), $0.1(new)) }
-            .filter { $0.old != $0.new }
+            .filter { $0.before != $0.after }
     }
 
     /// Plans `docker swarm join-token --rotate`.

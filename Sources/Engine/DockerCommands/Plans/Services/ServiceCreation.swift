@@ -40,8 +40,8 @@ struct ServiceCreation {
         SpecDifference.between(spec.withoutContents, spec) {
             editor.caller.store.network($0)?.name ?? $0.short
         }
-        .filter { !$0.new.isEmpty }
-        .map { SpecDifference($0.field, "", $0.new) }
+        .filter { !$0.after.unmasked.isEmpty }
+        .map(\.withoutOldValue)
     }
 
     private mutating func spec() throws(DockerCommandError) -> ServiceSpec {
