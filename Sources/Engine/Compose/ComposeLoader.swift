@@ -68,7 +68,11 @@ package enum ComposeLoader {
         _ input: ComposeInput,
         readFile: @escaping ComposeFileReader
     ) throws(ComposeError) -> ComposeStack {
-        try input.namingWhitespace { () throws(ComposeError) in try stack(input, readFile) }
+        var loaded = try input.namingWhitespace { () throws(ComposeError) in
+            try stack(input, readFile)
+        }
+        loaded.unset = UnsetVariables(in: loaded, of: input) { try stack($0, readFile) }
+        return loaded
     }
 
     /// Returns the warnings about variables that became empty, which can explain an error of ``load(_:readFile:)``.

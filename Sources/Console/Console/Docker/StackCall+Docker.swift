@@ -32,5 +32,6 @@ extension StackCall {
         self.input = input
         // Docker ignores the labels that declare a canary.
         rollout.steps = RolloutOptions.noCanary
+        rollout.protectsValues = false
     }
 }

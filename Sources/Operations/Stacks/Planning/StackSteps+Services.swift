@@ -30,8 +30,14 @@ extension StackSteps {
         store.beginTransaction()
         var random = SeededGenerator(seed: 0)
         if options.prune { for service in prunable { store.remove(service.id) } }
+        let marked = request.stack.unset?.markedSpecs(of: name, resolver: resolver)
         let steps = specs.map { spec in
-            let step = step(to: spec, in: store, networks: names)
+            var step = step(to: spec, in: store, networks: names)
+            if let error = marked?[spec.name].flatMap({ emptiedValue(by: step, marked: $0) }) {
+                (step.item.change, step.command) = (
+                    .refused(request.located(error, of: spec.name)), nil
+                )
+            }
             let id = store.service(named: spec.name)?.id ?? ServiceID(using: &random)
             store.put(Service(id: id, spec: spec))
             return step
@@ -39,6 +45,21 @@ extension StackSteps {
         let held = startingCanaries(keepingReleasesHeld(steps))
         let removed = prunes(before: held) ? prunable.map(\.id) : []
         return placingNewServices(held.map { admitted($0, after: removed) }, planned: store)
+    }
+
+    /// A forgotten variable would otherwise replace a password or a host name with nothing.
+    private func emptiedValue(by step: Step, marked: ServiceSpec) -> StackError? {
+        guard request.rollout.protectsValues, case .change(let changes, _) = step.item.change,
+            var current = store.service(named: marked.name)?.userSpec
+        else { return nil }
+        // The file has no digest.
+        current.task.container.image = current.labels[StackLabel.image] ?? Self.image(of: current)
+        let emptied = request.stack.unset?.variables(emptying: current, in: marked) ?? []
+        return emptied.first { changes.map(\.field).contains($0.field) }.map { variable, field in
+            .invalid(
+                "service \(marked.name): variable \(variable) is not set, and would remove the current value from \(field). Set it, or write ${\(variable):-} to allow an empty value"
+            )
+        }
     }
 
     /// Returns the desired specs, with references to replaced configs and secrets updated.
