@@ -12,8 +12,7 @@ struct TerminalText: ExpressibleByStringLiteral {
     ///
     /// Newlines and tabs are kept. The escapes have the same meaning in a JSON string, so JSON
     /// output keeps its value.
-    init(_ text: String) {
-        let raw = Self.withoutRunnerCommands(text)
+    init(_ raw: String) {
         guard raw.unicodeScalars.contains(where: Self.isUnsafe) else {
             string = raw
             return
@@ -27,6 +26,9 @@ struct TerminalText: ExpressibleByStringLiteral {
             }
         }
     }
+
+    /// A message that can quote a log.
+    init(quoting message: String) { self.init(Self.withoutRunnerCommands(message)) }
 
     init(stringLiteral value: String) { self.init(value) }
 

@@ -47,7 +47,7 @@ final class ProgressLine: Sendable {
 
     /// Writes a message of several lines to stderr.
     func writeError(_ message: String) {
-        let text = TerminalText(message + "\n")
+        let text = TerminalText(quoting: message + "\n")
         guard let console else { return StandardOutput.writeError(text) }
         console.print(text.string, isWarning: true)
     }

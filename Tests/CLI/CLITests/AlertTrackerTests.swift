@@ -195,7 +195,7 @@ struct AlertTrackerTests {
         #expect(reported.dropFirst() == ["node node5: ready again"])
     }
 
-    @Test func `a notice mentions nobody in a chat`() {
+    @Test func `a notice has no chat mention`() {
         var memory = AlertTracker()
         let message = "<!channel> <@U1> <https://a.invalid|b> @everyone <nil> a@b"
         let findings = [Finding(.node, .failure, id: "n", name: "node3", message: "\(message)")]
@@ -219,7 +219,7 @@ struct AlertTrackerTests {
         ("::ffff:10.0.0.1", "::ffff:10.0.0.1"),
     ])
     func `a quoted line gives a CI runner no command`(line: String, printed: String) {
-        #expect(TerminalText(line).string == printed)
+        #expect(TerminalText(quoting: line).string == printed)
     }
 
     @Test func `notices have the documented format`() throws {

@@ -55,7 +55,7 @@ struct SwarmText {
 
     func unlockKey(replacing outdated: String?) -> [Line] {
         guard let key = command(of: .unlockKey(outdated: outdated)) else {
-            if outdated != nil || cluster.store.cluster.spec.locksManagers {
+            if outdated == "" || cluster.store.cluster.spec.locksManagers {
                 return [
                     Line(
                         "Waiting for the key. If it does not appear, run docker swarm unlock-key on a manager.",

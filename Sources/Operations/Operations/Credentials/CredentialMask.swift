@@ -25,17 +25,21 @@ package struct CredentialMask: Sendable {
 
     package init(knowing values: [String]) { known = values.map { Array($0.utf8) } }
 
-    /// Also hides the credentials of a spec's variables where `text` repeats them without a name.
-    package mutating func learn(_ environment: [String], in text: String) {
-        let bytes = Array(text.utf8)[...]
+    /// Also hides the credentials of a spec's variables where a text repeats them without a name.
+    ///
+    /// Passing the text saves the work for the values that it does not have.
+    package mutating func learn(_ environment: [String], in text: String? = nil) {
+        let bytes = text.map { Array($0.utf8)[...] }
         for entry in environment {
             let value = Array(entry.utf8.drop { $0 != UInt8(ascii: "=") }.dropFirst())
             // A word such as `postgres` is usually the name of a user or a database too.
-            guard value.count >= Self.shortestDistinctValue, bytes.firstIndex(ofText: value) != nil,
-                !value.allSatisfy({ $0.isLowercase || $0.isOne(of: "-_") }),
-                isCredential(value[...].string, named: entry.prefix { $0 != "=" })
-            else { continue }
-            known.append(value)
+            let isWord =
+                value.count < 12 && value.allSatisfy { $0.isLowercase || $0.isOne(of: "-_") }
+            if isWord || value.count < Self.shortestDistinctValue { continue }
+            if let bytes, bytes.firstIndex(ofText: value) == nil { continue }
+            if isCredential(value[...].string, named: entry.prefix { $0 != "=" }) {
+                known.append(value)
+            }
         }
     }
 
@@ -175,9 +179,7 @@ package struct CredentialMask: Sendable {
         case .object(let members):
             let earlier = known
             defer { known = earlier }
-            if let environment = json.environment {
-                learn(environment, in: environment.joined(separator: " "))
-            }
+            learn(json.environment ?? [])
             let hasUserKeys = ["Labels", "labels", "Options"].contains(key)
             return .object(
                 members.map { member in

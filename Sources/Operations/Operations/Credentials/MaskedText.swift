@@ -25,11 +25,11 @@ package struct MaskedText: Hashable, Sendable, ExpressibleByStringLiteral, Custo
         string = CredentialMask.isRevealed ? value : mask.value(value, named: name)
     }
 
-    /// Masks a line of a stack's history.
-    init(change line: String, repeating environment: [String]) {
+    /// Masks the lines of a stack's history.
+    static func changes(_ lines: [String], repeating environment: [String]) -> [MaskedText] {
         var mask = CredentialMask()
-        mask.learn(environment, in: line)
-        string = CredentialMask.isRevealed ? line : mask.change(line)
+        mask.learn(environment.uniqued(), in: lines.joined())
+        return lines.map { MaskedText(masked: CredentialMask.isRevealed ? $0 : mask.change($0)) }
     }
 
     /// Masks an entry such as `NAME=VALUE`.

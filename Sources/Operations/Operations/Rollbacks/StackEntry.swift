@@ -74,7 +74,7 @@ package struct StackEntry: HistoryEntry, Hashable, Sendable {
     package var shownSummary: [MaskedText] {
         let specs = changes.flatMap { [$0.before, $0.sent] }.compactMap(\.self)
         let environment = specs.flatMap(\.task.container.environment)
-        return summary.map { MaskedText(change: $0, repeating: environment) }
+        return MaskedText.changes(summary, repeating: environment)
     }
 
     var changesNothing: Bool { changes.isEmpty && !isPartial && specs != nil }
