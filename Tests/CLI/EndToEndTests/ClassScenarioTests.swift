@@ -67,6 +67,7 @@ extension EndToEndTests {
 
             try board.type("s")
             try mina.see("your trainer moved on to step 1")
+            try mina.see("2 ports")
             try mina.leave()
             try board.see("no learners yet")
             try board.type("q")

@@ -118,11 +118,12 @@ struct CredentialTests {
         for line in [
             "plan -c s.yml s --format json --show-credentials",
             "plan -c s.yml s --show-credentials",
-            "rollout history s --show-credentials",
+
             "rollback s_web --dry-run --show-credentials",
         ] {
             #expect(try run(line).contains("hunter2env"), "\(line)")
         }
+        #expect(try run("rollout history s --show-credentials").contains("hunter2db"))
         #expect(try !run("plan -c s.yml s --format '{{json .}}'").contains("hunter"))
         for line in Self.lines {
             var output = try run(

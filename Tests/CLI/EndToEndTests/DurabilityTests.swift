@@ -89,6 +89,7 @@ extension EndToEndTests {
             try skep.see("node1")
             try skep.command("attach local")
             try skep.see("this cluster is already open")
+            try skep.type("<esc>")
             // Deleting the lock file as if it were stale does not bypass the lock.
             try FileManager.default.removeItem(atPath: state + "/lock")
             let (text, ending) = try Skep.output([], in: home)

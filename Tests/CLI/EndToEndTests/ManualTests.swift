@@ -153,7 +153,7 @@ extension TerminalSession {
             let line = picture.lines.last ?? ""
             return line != command && !line.hasPrefix(command + "   ")
         }
-        let opening = "opening \(command.split(separator: " ").last ?? "") …"
+        let opening = "Keys are ignored until"
         try wait(for: "the complete response to \(command)") { picture in
             Self.objection(to: command, in: picture) != nil
                 || !(Self.unfinished + [opening]).contains { picture.contains($0) }

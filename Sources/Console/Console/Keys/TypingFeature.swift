@@ -68,7 +68,8 @@ extension ConsoleModel {
             return []
         case .dialog(let dialog)
         where character == "y" && dialog.takesYes && settings.typingInterval > .zero:
-            (typing.text, typing.holdsYes) = ("y", true)
+            typing.text = "y"
+            typing.holdsYes = true
             return []
         default: return perform(&self)
         }

@@ -22,7 +22,8 @@ struct TabOpening: Sendable {
 
     func draw(on grid: inout Grid) {
         let width = min(grid.columns, 72)
-        let message = Line(error ?? localized("Keys are ignored until the tab opens.").safe)
+        let message =
+            error.map { Line("✗ " + $0, .bad) } ?? Line("Keys are ignored until the tab opens.")
         let hint = Line(error == nil ? "^c: cancel" : "Esc: close", .key)
         let lines = message.wrapped(toWidth: max(1, width - 4)) + [Line(), hint]
         let frame = Rect(
