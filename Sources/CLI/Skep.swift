@@ -25,7 +25,7 @@ struct Skep: AsyncParsableCommand {
               skep demo
               skep attach ssh://admin@manager1
               skep status
-              skep deploy -c stack.yml shop --wait
+              skep deploy -c stack.yml shop
             """,
         version: BuildInfo.text,
         groupedSubcommands: [

@@ -15,7 +15,9 @@ enum StackCommands {
         as name: String,
         in store: Store
     ) throws(ComposeError) -> [ClusterCommand] {
-        let steps = StackSteps(try StackRequest(stack, as: name), in: store)
+        var request = try StackRequest(stack, as: name)
+        request.waits = false
+        let steps = StackSteps(request, in: store)
         let objects = (steps.networks + steps.secrets + steps.configs).compactMap(\.command)
         if !objects.isEmpty { return objects }
         return steps.services(resolver: steps.stored).compactMap(\.command)

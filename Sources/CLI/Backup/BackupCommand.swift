@@ -125,7 +125,9 @@ extension Service {
     func unfinishedUpdateWarning(in snapshot: ClusterSnapshot) -> String? {
         if let approved = approvedRelease(in: snapshot.store, now: snapshot.now) {
             let image = approved.spec.task.container.image
-            return "\(name) is in a canary, so its last approved release is saved (\(image))."
+            return spec.canary == nil
+                ? "\(name) has an unfinished update, so its last good release is saved (\(image))."
+                : "\(name) is in a canary, so its last approved release is saved (\(image))."
         }
         let runs = OneShotRuns(of: self, in: snapshot.store, now: snapshot.now)
         guard spec.canary != nil || UpdatePause.isPaused(self), runs?.ignoresPause != true else {

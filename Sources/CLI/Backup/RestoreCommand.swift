@@ -52,8 +52,7 @@ struct RestoreCommand: ScriptCommand {
     @Flag(help: "Also create the jobs, which runs them.")
     var runJobs = false
 
-    @Flag(help: "Wait until the tasks of the restored services are running.")
-    var wait = false
+    @OptionGroup var detaching: DetachOption
 
     @OptionGroup var yes: YesOption
     @OptionGroup var waiting: WaitOptions
@@ -132,13 +131,10 @@ struct RestoreCommand: ScriptCommand {
             }
             for line in plan.stopped { progress.warn("skep: \(line)") }
             if !plan.stopped.isEmpty { return .failed }
-            if wait { return try await waitForServices(besides: snapshot.store, session, progress) }
-            if plan.hasChanges {
-                progress.note(
-                    "The backup is restored. Run skep status to see whether its tasks start."
-                )
-            }
-            return .done
+            guard plan.hasChanges else { return .done }
+            progress.note("The backup is restored.")
+            if detaching.detach { return .done }
+            return try await waitForServices(besides: snapshot.store, session, progress)
         }
     }
 

@@ -99,7 +99,9 @@ struct DemoScript: Sendable {
     }
 
     private func deploy(_ name: String, _ files: [String]) async throws {
-        try await deploy(StackRequest(DemoFiles.stack(of: files), as: name), from: files)
+        var request = try StackRequest(DemoFiles.stack(of: files), as: name)
+        request.waits = false
+        try await deploy(request, from: files)
     }
 
     private func deploy(_ request: StackRequest, from files: [String]) async throws {

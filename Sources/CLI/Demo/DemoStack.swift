@@ -20,7 +20,9 @@ struct DemoStack: Sendable {
     init(files: [String], name: String?, rules: StackRules) throws {
         self.files = files
         let stack = try StackFiles.load(files, rules: rules)
-        request = try StackRequest(stack, as: name ?? Self.name(of: files[0]))
+        var request = try StackRequest(stack, as: name ?? Self.name(of: files[0]))
+        request.waits = false
+        self.request = request
         specs = try findExternalObjects()
     }
 

@@ -6,7 +6,7 @@ import Stacks
 import SwarmModel
 import SwarmStore
 
-/// `skep deploy -c FILE STACK`: deploys a stack, and optionally waits for it to converge.
+/// `skep deploy -c FILE STACK`: deploys a stack, and waits for it to converge.
 struct DeployCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "deploy",
@@ -15,11 +15,11 @@ struct DeployCommand: ScriptCommand {
             Works like `docker stack deploy`, but sends only the changes and checks for errors \
             before it changes anything. Each deployment is recorded in a Swarm config. Use \
             `skep rollout history` to list deployments and `skep rollout undo` to restore one. \
-            --gate, --probe, --ordered and --atomic imply --wait.
+            It waits for the result, and exits with 1 if a service of the files does not run.
 
             Examples:
               skep deploy -c stack.yml shop
-              skep deploy -c stack.yml shop --wait --timeout 10m
+              skep deploy -c stack.yml shop --timeout 10m
               skep deploy -c base.yml -c prod.yml shop --prune -m "Release 2.1"
               skep deploy -c stack.yml shop --canary 1
               skep deploy -c stack.yml shop --steps 1,25% --bake 2m --gate ./smoke.sh
@@ -56,11 +56,7 @@ struct DeployCommand: ScriptCommand {
     )
     var pullsFirst = false
 
-    @Flag(
-        help:
-            "Wait until all tasks are updated and running. If the rollout fails, print the reason."
-    )
-    var wait = false
+    @OptionGroup var detaching: DetachOption
 
     @Flag(
         name: .customLong("dry-run"),
@@ -78,7 +74,14 @@ struct DeployCommand: ScriptCommand {
 
     private var stack: StackDeployOptions { arguments.stack }
 
-    func validate() throws { try arguments.gates.checkURLs() }
+    func validate() throws {
+        try arguments.gates.checkURLs()
+        let rollout = arguments.rollout
+        try detaching.reject(with: [
+            "--atomic": rollout.isAtomic, "--ordered": rollout.isOrdered,
+            "--gate": !rollout.gates.isEmpty, "--probe": probe.url != nil,
+        ])
+    }
 
     func run(in console: HostingConsole?) async throws {
         let progress = ProgressLine(output, in: console)
@@ -90,7 +93,7 @@ struct DeployCommand: ScriptCommand {
         request.rollout.owner = .current()
         request.rollout.hasProbe = probe.maxErrors != nil
         request.message = message
-        request.waits = wait || probe.url != nil
+        request.waits = !detaching.detach
         let ready = request
         if isDryRun {
             let run = ScriptRun(
@@ -105,7 +108,7 @@ struct DeployCommand: ScriptCommand {
         try await waiting.run(on: target, progress, probe, isStaged: ready.rollout.isStaged) {
             session,
             wait in
-            let runner = StackRunner(wait: wait, waits: self.wait || probe.url != nil)
+            let runner = StackRunner(wait: wait.following(detaching))
             try await runner.waitForRemoval(of: stack.name)
             var request = try await beforeAnyChange { try await ready.prepared(in: session) }
             request.allowsNoEligibleNode = wait.allowsNoEligibleNode
@@ -134,25 +137,6 @@ struct DeployCommand: ScriptCommand {
         if plan.rejection != nil { try SkepExitCode.failed.finish() }
         try await progress.confirm("Deploy stack \(stack.name)?")
         return plan.index
-    }
-}
-
-extension RolloutWait {
-    /// Waits for changed services as long as `toEnd`, the gates and their canaries require.
-    func follow(_ services: [ServiceWatch], toEnd: Bool) async throws -> RolloutResult {
-        var watch = RolloutWatch(services)
-        if toEnd || !automaticGates.isEmpty { return try await wait(for: watch) }
-        // A step can take several updates, so skep must stay until the first step is reached.
-        let store = await session.snapshot().store
-        let canaries = services.filter { store.service($0.id)?.spec.canary != nil }
-        guard !canaries.isEmpty else {
-            let followed = await followed(among: services.filter { $0.occasion == .change })
-            return followed.isEmpty
-                ? await currentProgress(at: watch) : try await supervise(RolloutWatch(followed))
-        }
-        watch = RolloutWatch(canaries)
-        watch.stopsAtCanaryStep = true
-        return try await wait(for: watch)
     }
 }
 
@@ -185,16 +169,5 @@ extension OutputOptions {
             }
             throw CLIError(error.message)
         }
-    }
-
-    /// Prints the result of service changes, after waiting for them if `waits` is true.
-    func finish(
-        _ watch: RolloutWatch,
-        waits: Bool,
-        _ wait: RolloutWait,
-        facts: KeyValuePairs<String, JSONValue> = [:]
-    ) async throws -> SkepExitCode {
-        let result = waits ? try await wait.wait(for: watch) : await wait.currentProgress(at: watch)
-        return try finish(result, after: wait.progress, facts: facts)
     }
 }

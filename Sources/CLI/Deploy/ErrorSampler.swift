@@ -20,10 +20,18 @@ final class ErrorSampler: Sendable {
     /// The time limit for the last look at the logs, which delays the end of the command.
     private static let lastLook = Duration.milliseconds(500)
 
+    private static let gateTimeout = Duration.seconds(60)
+
     private let session: any ClusterSession
     private let state = Mutex(State())
 
-    init(_ session: any ClusterSession) { self.session = session }
+    /// Whether new errors fail the command, so that every service must be read.
+    let isGate: Bool
+
+    init(_ session: any ClusterSession, isGate: Bool = false) {
+        self.session = session
+        self.isGate = isGate
+    }
 
     /// Adds the services that are being updated, so that a scale does not judge an earlier update.
     func include(_ services: [ServiceID], in store: Store) {
@@ -31,7 +39,7 @@ final class ErrorSampler: Sendable {
             $0.spec.canary != nil || $0.updateStatus?.state == .updating
         }
         state.withLock { state in
-            for service in updating where state.services.count < Self.serviceLimit {
+            for service in updating where isGate || state.services.count < Self.serviceLimit {
                 state.services.insert(service.id)
             }
         }
@@ -49,6 +57,21 @@ final class ErrorSampler: Sendable {
     func finish(within limit: Duration = lastLook) async -> [ServiceID: ReleaseErrors] {
         _ = await FailureDetails.within(limit) { await self.readDueLogs() }
         return await errors()
+    }
+
+    /// Returns why the services do not pass the gate, if this is one.
+    func failure() async -> String? {
+        guard isGate else { return nil }
+        let all = await finish(within: Self.gateTimeout).values
+        for errors in all.sorted(by: { $0.service.name < $1.service.name }) {
+            let name = errors.service.name
+            if let message = errors.messages.first {
+                return "gate logs found new errors in \(name): \(message.line)"
+            }
+            // No evidence is not a pass.
+            if errors.lacksEvidence { return "gate logs cannot read the logs of \(name)" }
+        }
+        return nil
     }
 
     /// Prints one warning for each service whose new release logs new errors.

@@ -28,6 +28,11 @@ struct GateRunner {
         }
         return await NodeEngines.using(session) { engines in
             for gate in gates {
+                if gate == RolloutOptions.logGate {
+                    if let failure = await logFailure() { return failure }
+                    progress.note("gate logs passed at step \(canary.step + 1)")
+                    continue
+                }
                 let endpoint = Self.isURL(gate) ? try? HTTPEndpoint(gate, for: "gate") : nil
                 let name = "gate \(endpoint?.location ?? gate)"
                 let result =
@@ -42,6 +47,12 @@ struct GateRunner {
             }
             return nil
         }
+    }
+
+    private func logFailure() async -> String? {
+        let sampler = ErrorSampler(session, isGate: true)
+        sampler.include(canary.members.map(\.service.id), in: await session.snapshot().store)
+        return await sampler.failure()
     }
 
     /// Runs a command with a forwarded port for a new task of each service that has one.

@@ -68,9 +68,13 @@ struct PlanResponse {
     let stack: String
     let store: Store
     let expected: ExpectedResult?
+    /// Why the nodes cannot get a new image.
+    let imageError: String?
 
     /// The error that the plan or its forecast shows.
-    var rejection: String? { plan.rejection?.advice ?? expected?.forecast.rejections.first }
+    var rejection: String? {
+        plan.rejection?.advice ?? imageError ?? expected?.forecast.rejections.first
+    }
 
     /// Why the deployment would fail, which includes a service that it skips.
     var failure: String? { rejection ?? skipped.first }
@@ -100,7 +104,9 @@ struct PlanResponse {
                 value: expected?.json(question: "Deploy stack \(stack)") ?? .null
             ),
         ]
-        let warnings = plan.notes.map(\.line.text) + (expected?.warnings.map(\.message) ?? [])
+        let warnings =
+            plan.notes.map(\.line.text) + (expected?.warnings.map(\.message) ?? [])
+            + [imageError].compactMap(\.self)
         response.remarks = warnings.uniqued().map { .init($0, .warning) } + [.init(summary)]
         if let verdict {
             let color: ANSIColors.Color? = verdict.severity == nil ? nil : .warning
@@ -197,7 +203,23 @@ extension PlanResponse {
                 try await session.rehearse(request.checkedDryRun())
             }
         }
-        self.init(plan: plan, stack: request.name.text, store: store, expected: expected)
+        var imageError: String?
+        do {
+            try await RolloutWait(session: session, progress: progress).provideImages(
+                of: request.unpullableSpecs(in: store),
+                accepting: request.rollout.accepted,
+                isDryRun: true
+            )
+        } catch {
+            imageError = errorText(error)
+        }
+        self.init(
+            plan: plan,
+            stack: request.name.text,
+            store: store,
+            expected: expected,
+            imageError: imageError
+        )
     }
 }
 

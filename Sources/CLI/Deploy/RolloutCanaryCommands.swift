@@ -36,6 +36,8 @@ struct RolloutPromoteCommand: RequestCommand {
 
     func run(in console: HostingConsole?) async throws {
         try await options.run(in: console, probing: probe) { runner, snapshot in
+            var runner = runner
+            runner.wait.canaryStop = full ? .never : .atNextStep
             if let silence = runner.wait.probe?.silence {
                 throw CLIError("cannot promote \(name), because \(silence)")
             }
@@ -51,9 +53,10 @@ struct RolloutPromoteCommand: RequestCommand {
                         "\(service.name): another client has aborted or replaced the canary"
                     )
                 }
-                var watch = watch
-                watch.stopsAtCanaryStep = !full
-                return try await runner.output.finish(watch, waits: true, runner.wait)
+                return try await runner.output.finish(
+                    runner.wait.wait(for: watch),
+                    after: runner.progress
+                )
             }
         }
     }
@@ -100,20 +103,18 @@ struct RolloutAbortCommand: RequestCommand {
 
 extension ChangeRunner {
     func abort(_ name: String, in snapshot: ClusterSnapshot) async throws -> SkepExitCode {
-        var runner = self
-        runner.waits = true
         if UnfinishedDeployment(of: name, in: snapshot.store, now: snapshot.now)?.hasLaterCanary
             == false
         {
-            return try await runner.rollBack(stack: name, to: .beforeUnfinished)
+            return try await rollBack(stack: name, to: .beforeUnfinished)
         }
         if let warning = snapshot.hiddenRecordsWarning { progress.warn(warning.english) }
-        return try await runner.run(
+        return try await run(
             "Abort",
             [
                 CanaryRequest(
                     .abort,
-                    of: ServiceSelection(in: snapshot.store, runner.progress).subject(name)
+                    of: ServiceSelection(in: snapshot.store, progress).subject(name)
                 )
             ]
         )

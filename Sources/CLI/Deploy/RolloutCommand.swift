@@ -20,7 +20,7 @@ struct RolloutCommand: AsyncParsableCommand {
               skep rollout pause web
               skep rollout promote shop
               skep rollout history shop
-              skep rollout undo shop --wait
+              skep rollout undo shop
             """,
         subcommands: [
             RolloutStatusCommand.self, RolloutPauseCommand.self, RolloutResumeCommand.self,
@@ -89,7 +89,7 @@ struct RolloutPauseCommand: RequestCommand {
 
     @OptionGroup var selection: ServiceNames
     @OptionGroup var risks: AcceptOption
-    @OptionGroup var options: ChangeOptions
+    @OptionGroup var options: NodeOptions<DetachOption>
 
     func run(in console: HostingConsole?) async throws {
         try await options.run(in: console) { session, progress in
@@ -117,7 +117,7 @@ struct RolloutResumeCommand: RequestCommand {
         abstract: "Resume paused updates.",
         discussion: """
             Resumes updates that an operator or a failure has paused. If the failure action is \
-            rollback, this command waits for the update and rolls it back if it fails, because \
+            rollback, this command rolls the update back if it fails, because \
             Swarm cannot do that after a pause.
 
             Examples:
@@ -153,14 +153,10 @@ extension ChangeRunner {
                 store.service($0.id)?.userSpec.isSameRelease(as: $0.userSpec) == false
             }
             for service in rolledBack { watch.noteRollback(of: service, in: before) }
-            var end = SkepExitCode.done
-            if await wait.needsSupervision(watch) || waits {
-                end = try await output.finish(watch, waits: true, wait)
-            } else {
-                for service in rolledBack {
-                    progress.warn("\(service.name): the update failed and is being rolled back")
-                }
+            for service in rolledBack {
+                progress.warn("\(service.name): the update failed and is being rolled back")
             }
+            let end = try await output.finish(wait.wait(for: watch), after: progress)
             return rolledBack.isEmpty ? end : .failed
         }
     }

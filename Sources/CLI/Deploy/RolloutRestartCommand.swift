@@ -13,7 +13,7 @@ struct RolloutRestartCommand: RequestCommand {
             jobs and other services that are meant to exit. Name such a service to run it again.
 
             Examples:
-              skep rollout restart web --wait
+              skep rollout restart web
               skep rollout restart shop --dry-run
             """
     )

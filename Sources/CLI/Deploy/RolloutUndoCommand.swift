@@ -22,11 +22,8 @@ struct RolloutUndoCommand: RequestCommand {
             volumes. It exits with 1 if there is nothing to restore, as after an automatic \
             rollback.
 
-            If the rollback needs a temporary update config, the command waits even without \
-            --wait, so that it can restore the original config.
-
             Examples:
-              skep rollout undo web --wait
+              skep rollout undo web
               skep rollout undo web --all-at-once
               skep rollout undo shop --to 3
               skep rollout undo shop --with-registry-auth
@@ -116,13 +113,17 @@ extension ChangeRunner {
         } catch {
             throw failure(error, of: stack, now: snapshot.now)
         }
+        let joined = plan.rollback.joined.compactMap { snapshot.store.service(named: $0)?.spec }
+        let specs = plan.steps.changes.compactMap(\.command.spec) + joined
+        try wait.checkDetaching(from: specs, in: snapshot)
+        if wait.isDetached, plan.rollback.takesLock {
+            throw CLIError("skep must stay to end the deployment of \(stack), so remove --detach")
+        }
         try await preview(plan, in: snapshot.store)
         if isDryRun { return .done }
         try await progress.confirm("Roll back stack \(stack)?")
-        var runner = StackRunner(wait: wait, waits: waits)
+        var runner = StackRunner(wait: wait)
         runner.wait.accepted = accepted
-        let joined = plan.rollback.joined.compactMap { snapshot.store.service(named: $0)?.spec }
-        let specs = plan.steps.changes.compactMap(\.command.spec) + joined
         return try await reportingTemporaryConfigs(of: specs) {
             try await output.finish(after: progress) {
                 try await runner.undo(plan.rollback, checksImages: false)
@@ -138,7 +139,7 @@ extension ChangeRunner {
             if step.action == .remove { progress.warn(line) } else { progress.note(line) }
         }
         for note in plan.notes { progress.note(note.english) }
-        try await wait.checkImages(of: plan.steps.releases, accepting: accepted)
+        try await wait.checkImages(of: plan.steps.releases, accepting: accepted, isDryRun: isDryRun)
         for warning in plan.warnings { progress.warn(warning.english) }
         guard isDryRun || progress.needsConfirmation else { return }
         let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in

@@ -4,10 +4,14 @@ import Operations
 import Stacks
 import SwarmModel
 
-// Whether the nodes can pull the images that a rollback returns to.
+// Whether the nodes can get the images of a release or a rollback.
 extension RolloutWait {
     /// Throws if the build of an earlier release is gone, and warns if the nodes may not get it.
-    func checkImages(of specs: [ServiceSpec], accepting accepted: [RiskAcceptance]) async throws {
+    func checkImages(
+        of specs: [ServiceSpec],
+        accepting accepted: [RiskAcceptance],
+        isDryRun: Bool = false
+    ) async throws {
         async let logins = logins(for: specs, sendsLogin: sendsRegistryAuth)
         let warnings = try await NodeEngines.using(session) { engines in
             do throws(EngineError) {
@@ -20,9 +24,29 @@ extension RolloutWait {
             }
         }
         for warning in warnings { progress.warn(warning) }
-        for (spec, login) in zip(specs, await logins) {
-            if let warning = login.warning(for: spec) { progress.warnOnce(warning) }
+        let denied = zip(specs, await logins).filter { [.stored, .rejected].contains($0.1) }
+        try await provideImages(of: denied.map(\.0), accepting: accepted, isDryRun: isDryRun)
+        for (spec, login) in denied { login.warning(for: spec).map(progress.warnOnce) }
+    }
+
+    /// Pulls the images that the nodes cannot pull by themselves, or throws. See ``ImageCheck``.
+    func provideImages(
+        of specs: [ServiceSpec],
+        accepting accepted: [RiskAcceptance],
+        isDryRun: Bool = false
+    ) async throws {
+        if specs.isEmpty { return }
+        if !isDryRun { try await session.writeGate.check() }
+        let warnings = try await NodeEngines.using(session) { engines in
+            do throws(EngineError) {
+                return try await ImageCheck(session: session, engines: engines, isDryRun: isDryRun)
+                    .warnings(for: specs, accepting: accepted, onPull: progress.note)
+            } catch {
+                try Task.checkCancellation()
+                throw CLIError(error.message)
+            }
         }
+        warnings.forEach(progress.warnOnce)
     }
 
     /// Reports the services to which Swarm's automatic rollback has given their earlier credentials.

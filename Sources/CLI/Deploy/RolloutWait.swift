@@ -22,6 +22,12 @@ struct RolloutWait: Sendable {
     let progress: ProgressLine
     /// The maximum wait, or `nil` for no limit.
     var timeout: TimeLimit?
+    /// Whether the wait ends after ``ProgressClock/timeout`` without progress.
+    var endsWhenIdle = true
+    var isDetached = false
+    var canaryStop = RolloutWatch.CanaryStop.atManualStep
+    /// The commands that revert the change, for a user who stops waiting.
+    var undoCommands: [QuotedCommand] = []
     var allowsNoEligibleNode = false
     /// The values of `--gate`.
     var gates: [String] = []
@@ -38,6 +44,40 @@ struct RolloutWait: Sendable {
 
     var automaticGates: [String] { gates.filter { $0 != RolloutOptions.manualGate } }
 
+    /// Gates and probes need this skep at every step, so it waits for a promotion too.
+    private var effectiveCanaryStop: RolloutWatch.CanaryStop {
+        let checksSteps = probe != nil || !automaticGates.isEmpty
+        return checksSteps && canaryStop == .atManualStep ? .never : canaryStop
+    }
+
+    func following(_ option: DetachOption) -> RolloutWait {
+        var wait = self
+        wait.isDetached = option.detach
+        if option.wait { wait.canaryStop = .never }
+        return wait
+    }
+
+    /// - Throws: An error if the command is detached, although one of these specs needs it to stay.
+    func checkDetaching(from specs: @autoclosure () -> [ServiceSpec], in snapshot: ClusterSnapshot)
+        throws(CLIError)
+    {
+        guard isDetached else { return }
+        for spec in specs() {
+            guard let reason = spec.reasonToStay(in: snapshot.store, now: snapshot.now) else {
+                continue
+            }
+            throw CLIError("skep must stay \(reason), so remove --detach")
+        }
+    }
+
+    func hasStalled(_ clock: ProgressClock, now: Moment) -> Bool {
+        endsWhenIdle && clock.idleTime(at: now) >= ProgressClock.timeout
+    }
+
+    func checkProgress(_ clock: ProgressClock, now: Moment) throws(WaitTimeout) {
+        if hasStalled(clock, now: now) { throw WaitTimeout() }
+    }
+
     /// The conditions that this command's options add to a canary.
     private var conditions: Set<CanaryCondition> {
         var conditions: Set<CanaryCondition> = []
@@ -52,30 +92,33 @@ struct RolloutWait: Sendable {
     /// - Returns: the result of the rollout.
     /// - Throws: `CancellationError` if the task is canceled.
     func wait(for watch: RolloutWatch) async throws -> RolloutResult {
+        // A rollback gets a temporary update config if it has to keep the registry credentials.
+        if isDetached, await !needsSupervision(watch) { return await currentProgress(at: watch) }
         var watch = watch
         if allowsNoEligibleNode { watch.allowNoEligibleNode() }
         var runner = OperationRunner(watch, timeout: timeout?.duration)
         // In read-only mode, a wait only observes.
         runner.isReadOnly = await session.writeGate.rejection != nil
-        let result = try await follow(&runner, in: loop())
-        if let rejection = runner.rejection { throw CLIError(rejection) }
-        return result
-    }
-
-    /// The services for which a command without `--wait` must stay.
-    func followed(among services: [ServiceWatch]) async -> [ServiceWatch] {
-        let snapshot = await session.snapshot()
-        return services.filter {
-            snapshot.store.service($0.id)?.needsFollowing(in: snapshot.store, now: snapshot.now)
-                == true
+        do {
+            var result = try await follow(&runner, in: loop())
+            if let rejection = runner.rejection { throw CLIError(rejection) }
+            if result.outcome == .timeout {
+                result.notes += ["skep: timed out"] + nextSteps(for: runner.services)
+            }
+            return result
+        } catch is CancellationError {
+            nextSteps(for: runner.services).forEach(progress.warn)
+            throw CancellationError()
         }
     }
 
-    /// Stays only as long as a temporary change needs skep, for a command without `--wait`.
-    func supervise(_ watch: RolloutWatch) async throws -> RolloutResult {
-        var watch = watch
-        watch.endsWhenStuck = true
-        return try await wait(for: watch)
+    private func nextSteps(for watches: [ServiceWatch]) -> [String] {
+        let services = watches.filter { $0.role == .changed && $0.state != .done }
+        guard !services.isEmpty else { return [] }
+        let names = services.map { QuotedCommand.quoted($0.name) }.joined(separator: " ")
+        let undo = undoCommands.map(\.text).uniqued().joined(separator: " && ")
+        return ["The change continues. To watch it, run: skep wait \(names)"]
+            + (undo.isEmpty ? [] : ["To undo it, run: \(undo)"])
     }
 
     func wait(forUpdatesOf services: [Service]) async throws -> RolloutResult {
@@ -104,7 +147,8 @@ struct RolloutWait: Sendable {
     {
         let start = ContinuousClock.now
         var latest = await session.snapshot()
-        var isLost = false
+        var lostAt: ContinuousClock.Instant?
+        var hasTimedOut = false
         var isOverLimit = false
         // A rollback can remove the failed services, so their details are loaded first.
         var details: [ServiceID: [FailureDetails]]?
@@ -112,18 +156,23 @@ struct RolloutWait: Sendable {
         var explained: Set<ServiceID> = []
         var endless: Set<ServiceID> = []
         var loop = loop
-        let sampler = ErrorSampler(session)
+        let sampler = ErrorSampler(session, isGate: gates.contains(RolloutOptions.logGate))
         let sampling = Task { [progress] in await sampler.run(warningTo: progress) }
         defer { sampling.cancel() }
-        addConditions(to: &runner.operation.watch)
+        applyOptions(to: &runner.operation.watch)
         loop.report = { runner, snapshot in
             // Each wave has a new watch.
-            addConditions(to: &runner.operation.watch)
-            if runner.isAboutToSucceed, let reason = probe?.failure {
+            applyOptions(to: &runner.operation.watch)
+            hasTimedOut = hasTimedOut || runner.watch.hasTimedOut
+            if runner.isAboutToSucceed, let reason = await sampler.failure() ?? probe?.failure {
                 runner.operation.fail(reason)
             }
             if let lost = snapshot.lostContact {
-                if !isLost { progress.note("the cluster is unreachable: \(lost.reason)") }
+                if lostAt == nil { progress.note("the cluster is unreachable: \(lost.reason)") }
+                if endsWhenIdle, let lostAt, .now - lostAt >= ProgressClock.timeout {
+                    runner.stop(.stalled(ProgressClock.timeout))
+                    hasTimedOut = true
+                }
             } else {
                 if let excess = probe?.excess, !isOverLimit, runner.failure == nil {
                     runner.operation.fail(excess)
@@ -136,10 +185,11 @@ struct RolloutWait: Sendable {
             for service in runner.services.compactMap({ snapshot.store.service($0.id) })
             where service.isRolledBackBySwarm { restored[service.id] = service.spec }
             sampler.include(runner.services.map(\.id), in: snapshot.store)
-            isLost = snapshot.lostContact != nil
+            lostAt = snapshot.lostContact == nil ? nil : lostAt ?? .now
             latest = snapshot
-            let repeating = runner.services.filter { !$0.state.isOver && $0.hasRepeatedFailure }
-                .map(\.id)
+            let repeating = runner.services.filter {
+                $0.role == .changed && !$0.state.isOver && $0.hasRepeatedFailure
+            }.map(\.id)
             if runner.failure == nil, !explained.isSuperset(of: repeating) {
                 await explain(repeating.filter { explained.insert($0).inserted }, in: snapshot)
             }
@@ -158,14 +208,22 @@ struct RolloutWait: Sendable {
         try await loop.run(&runner)
         sampling.cancel()
         await warnOfCredentials(restoredWith: restored.values.sorted { $0.name < $1.name })
-        if runner.failure == nil, probe?.failure == nil {
+        var outcome = runner.outcome.map { RolloutResult.Outcome($0) } ?? .timeout
+        let logFailure = outcome == .done ? await sampler.failure() : nil
+        if logFailure != nil { outcome = .failed }
+        if runner.failure == nil, probe?.failure == nil, logFailure == nil {
             await session.confirmReleases(of: runner.services, in: latest)
         }
-        var outcome = runner.outcome.map { RolloutResult.Outcome($0) } ?? .timeout
         if case .timedOut = runner.stopReason, runner.failure != nil { outcome = .timeout }
+        if hasTimedOut { outcome = .timeout }
         var result = await result(of: runner.services, outcome, details, in: latest)
+        if let logFailure {
+            result.notes +=
+                ["skep: \(logFailure)"]
+                + undoCommands.map { "To undo the release, run: \($0.text)" }
+        }
         // A failure has its own details.
-        if outcome.end != .failed {
+        if outcome.end != .failed || sampler.isGate {
             result.errors = await sampler.finish()
             sampler.warn(of: result.errors.values, to: progress)
         }
@@ -185,10 +243,12 @@ struct RolloutWait: Sendable {
         }
     }
 
-    private func addConditions(to watch: inout RolloutWatch) {
+    private func applyOptions(to watch: inout RolloutWatch) {
         // A command that returns at the next step must not require its probe from later commands.
         watch.canaries.conditions =
-            watch.stopsAtCanaryStep ? conditions.subtracting([.probe]) : conditions
+            canaryStop == .atNextStep ? conditions.subtracting([.probe]) : conditions
+        watch.canaryStop = effectiveCanaryStop
+        watch.endsWhenIdle = endsWhenIdle
         watch.canaries.checksEveryStep = probe != nil
     }
 
@@ -230,15 +290,15 @@ struct RolloutWait: Sendable {
     }
 
     /// Whether a service has a temporary update config, which skep must stay running to restore.
-    func needsSupervision(_ watch: RolloutWatch) async -> Bool {
+    private func needsSupervision(_ watch: RolloutWatch) async -> Bool {
         let store = await session.snapshot().store
         return watch.services.contains {
-            store.service($0.id).map { $0.spec.needsSupervision || $0.isPartlyStarted } == true
+            $0.occasion != .presence && store.service($0.id)?.spec.needsSupervision == true
         }
     }
 
     /// Returns the current state of the services without waiting.
-    func currentProgress(at watch: RolloutWatch) async -> RolloutResult {
+    private func currentProgress(at watch: RolloutWatch) async -> RolloutResult {
         var watch = watch
         if allowsNoEligibleNode { watch.allowNoEligibleNode() }
         let snapshot = await session.snapshot()

@@ -14,7 +14,7 @@ struct ScaleCommand: RequestCommand {
 
             Examples:
               skep scale web=5
-              skep scale shop_web=5 shop_api=3 --wait --timeout 5m
+              skep scale shop_web=5 shop_api=3 --timeout 5m
             """
     )
 

@@ -26,11 +26,10 @@ struct SetImageCommand: RequestCommand {
         abstract: "Change the image of one or more services.",
         discussion: """
             Checks every service before it changes the first one. The services share one canary. \
-            The next deployment of a stack file restores the file's images. --gate and --probe \
-            imply --wait.
+            The next deployment of a stack file restores the file's images.
 
             Examples:
-              skep set image web=nginx:1.27 --wait
+              skep set image web=nginx:1.27
               skep set image shop_web=web:2.1 shop_api=api:2.1 --canary 1
               skep set image shop_web=web:2.1 --steps 1,25% --bake 2m --gate ./smoke.sh
             """
@@ -47,7 +46,10 @@ struct SetImageCommand: RequestCommand {
     @OptionGroup var probe: ProbeOptions
     @OptionGroup var options: UpdateOptions
 
-    func validate() throws { try gates.checkURLs() }
+    func validate() throws {
+        try gates.checkURLs()
+        try options.detaching.reject(with: ["--gate": !gates.gates.isEmpty])
+    }
 
     func run(in console: HostingConsole?) async throws {
         try await options.run(in: console, probing: probe) { runner, snapshot in
@@ -55,13 +57,7 @@ struct SetImageCommand: RequestCommand {
             runner.wait.sendsRegistryAuth = registryAuth.isSet
             runner.wait.gates = gates.gates
             let requests = try await requests(&runner, in: snapshot.store)
-            return try await runner.run("Update", requests) { watch in
-                let result = try await runner.wait.follow(
-                    watch.services,
-                    toEnd: runner.waits || probe.url != nil
-                )
-                return try runner.output.finish(result, after: runner.progress)
-            }
+            return try await runner.run("Update", requests)
         }
     }
 
@@ -84,13 +80,13 @@ struct SetImageCommand: RequestCommand {
                 : await ImageResponse(request.value, from: runner.session, runner.options)
             let image = resolved(request.value, as: response, for: service, runner)
             let isNew = image.reference != service.spec.task.container.image
-            if isNew, response == .missing { runner.missingImages.insert(request.value) }
+            if isNew { runner.lookups[image.reference] = response }
             releases.append(
                 (service, image, isNew ? try rollout.canaryPlan(labels: service.spec.labels) : nil)
             )
         }
         let canaries = releases.filter { $0.plan != nil }.map(\.service.name)
-        if !gates.gates.isEmpty, canaries.isEmpty {
+        if gates.needCanary, canaries.isEmpty {
             runner.progress.warn("no canary is in progress, so the gates do not run")
         }
         return releases.map {

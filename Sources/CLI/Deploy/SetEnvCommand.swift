@@ -12,7 +12,7 @@ struct SetEnvCommand: RequestCommand {
             Replaces the service's tasks. The next deployment restores the stack file's values.
 
             Examples:
-              skep set env web LOG_LEVEL=debug --wait
+              skep set env web LOG_LEVEL=debug
               skep set env web LOG_LEVEL-
             """
     )
@@ -28,7 +28,12 @@ struct SetEnvCommand: RequestCommand {
     func run(in console: HostingConsole?) async throws {
         try await options.run(in: console) { runner, snapshot in
             let id = try ServiceSelection(in: snapshot.store, runner.progress).one(service).id
-            return try await runner.run("Update", [ServiceRequest(.environment(variables), of: id)])
+            let request = ServiceRequest(.environment(variables), of: id)
+            var runner = runner
+            runner.accepted += await runner.session.consent(
+                toFix: request.plan(in: snapshot, accepting: []).commands.compactMap(\.spec)
+            )
+            return try await runner.run("Update", [request])
         }
     }
 }

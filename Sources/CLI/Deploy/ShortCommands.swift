@@ -6,7 +6,7 @@ struct RollbackCommand: RequestCommand {
         abstract: "Roll back a service or stack (rollout undo).",
         discussion: """
             Examples:
-              skep rollback web --wait
+              skep rollback web
             """
     )
 
@@ -21,7 +21,7 @@ struct RestartCommand: RequestCommand {
         abstract: "Replace all tasks (rollout restart).",
         discussion: """
             Examples:
-              skep restart web --wait
+              skep restart web
             """
     )
 

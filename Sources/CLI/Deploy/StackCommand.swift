@@ -15,7 +15,7 @@ struct StackCommand: AsyncParsableCommand {
 
             Examples:
               skep stack config -c base.yml -c prod.yml
-              skep stack stop staging --wait
+              skep stack stop staging
             """,
         subcommands: [
             StackSpecsCommand.self, StackConfigCommand.self, StackExportCommand.self,

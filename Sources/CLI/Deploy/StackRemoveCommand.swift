@@ -21,7 +21,7 @@ struct StackRemoveCommand: ScriptCommand {
             error, so a pipeline can repeat the command.
 
             Examples:
-              skep stack rm review-412 --wait
+              skep stack rm review-412
               skep stack rm shop --dry-run
             """,
         aliases: ["remove", "down"]
@@ -29,7 +29,7 @@ struct StackRemoveCommand: ScriptCommand {
 
     @OptionGroup var stacks: StackNames
     @OptionGroup var risks: AcceptOption
-    @OptionGroup var options: ChangeOptions
+    @OptionGroup var options: NodeOptions<DetachOption>
 
     var asksFirst: Bool { true }
 
@@ -104,12 +104,12 @@ struct StackRemoveCommand: ScriptCommand {
                 end = .failed
             }
         }
-        guard options.wait, end == .done else { return end }
+        guard !options.waiting.detach, end == .done else { return end }
         try await NodeRunner(session: session, progress: progress).wait { snapshot in
             snapshot.lostContact == nil
                 && names.allSatisfy { snapshot.store.services(of: .stack($0)).isEmpty }
         }
-        let runner = StackRunner(wait: RolloutWait(session: session, progress: progress))
+        let runner = StackRunner(wait: options.wait(in: session, progress))
         for name in names {
             try await runner.waitForRemoval(of: name)
             progress.note("stack \(name) has no tasks left")

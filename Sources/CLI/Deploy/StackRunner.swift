@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Compose
 import Grammar
 import Localization
 import Operations
@@ -18,19 +19,21 @@ struct StackRunner: Sendable {
     }
 
     var wait: RolloutWait
-    /// Whether to wait for the services, even if nothing else requires that.
-    var waits = false
 
     private var session: any ClusterSession { wait.session }
     private var progress: ProgressLine { wait.progress }
 
     /// Waits until a removed stack with this name has no tasks left.
     func waitForRemoval(of stack: String) async throws {
+        var clock = ProgressClock()
         while !wait.isStopped() {
-            let left = StoppingStackTasks(of: stack, in: await session.snapshot().store).count
-            if left == 0 { return }
+            let snapshot = await session.snapshot()
+            let left = StoppingStackTasks(of: stack, in: snapshot.store).tasks
+            if left.isEmpty { return }
+            clock.observe(left, in: snapshot.store, now: snapshot.now)
+            try wait.checkProgress(clock, now: snapshot.now)
             progress.show(
-                "stack \(stack) is still being removed: \(Amount.count(left, "task")) left to stop"
+                "stack \(stack) is still being removed: \(Amount.count(left.count, "task")) left to stop"
             )
             try await Task.sleep(for: .milliseconds(250))
         }
@@ -40,10 +43,15 @@ struct StackRunner: Sendable {
     func deploy(_ request: StackRequest) async throws -> Outcome {
         var work = self
         work.wait.gates = request.rollout.gates
+        try await beforeAnyChange { try await prepareTasks(for: request) }
         await warnOfBrokenRoutes(request)
         let snapshot = await session.snapshot()
+        if !snapshot.store.services(of: .stack(request.name.text)).isEmpty {
+            work.wait.undoCommands = ["skep rollout undo \(request.name.text)"]
+        }
         var deployment = try await beforeAnyChange {
-            try StackDeployment(
+            try wait.checkDetaching(from: request.sentSpecs(in: snapshot.store), in: snapshot)
+            return try StackDeployment(
                 request,
                 in: snapshot,
                 owner: .current(),
@@ -52,6 +60,30 @@ struct StackRunner: Sendable {
         }
         deployment.checksImages = true
         return try await work.run(deployment)
+    }
+
+    /// Makes sure that the new tasks can start, and that no run is in their way.
+    private func prepareTasks(for request: StackRequest) async throws {
+        let store = await session.snapshot().store
+        let unpullable = request.unpullableSpecs(in: store)
+        var runs = request.awaitedRuns(in: store)
+        if unpullable.isEmpty, runs.isEmpty { return }
+        try request.check(in: store)
+        if wait.isDetached, let run = runs.first {
+            throw CLIError(
+                "skep must stay until \(run.name) has exited, so remove --detach. To stop that run, add --accept job:\(run.name)."
+            )
+        }
+        try await wait.provideImages(of: unpullable, accepting: request.rollout.accepted)
+        while let run = runs.first {
+            if wait.isStopped() { throw CancellationError() }
+            progress.show(
+                "waiting for \(run.name) to exit; --accept job:\(run.name) stops it instead"
+            )
+            try await NodeRunner(session: session, progress: progress).pause()
+            let store = await session.snapshot().store
+            runs.removeAll { store.service($0.id)?.isRunningOnce(in: store) != true }
+        }
     }
 
     /// Runs the plan that an interrupted deployment has recorded.
@@ -101,6 +133,7 @@ struct StackRunner: Sendable {
         wait.sendsRegistryAuth = deployment.plan.sendsRegistryAuth
         wait.accepted = deployment.plan.acceptances
         wait.skipped = deployment.skippedServices
+        if deployment.isStaged { wait.canaryStop = .never }
         var runner = OperationRunner(
             deployment,
             accepted: wait.accepted,
@@ -125,7 +158,7 @@ struct StackRunner: Sendable {
             result = try await follow(&runner, in: loop, wait)
         } else {
             try await send(&runner, in: loop)
-            result = try await waitForServices(of: runner.operation, wait)
+            result = try await wait.wait(for: RolloutWatch(runner.services))
         }
         if runner.number != nil, [.done, .failed].contains(result.outcome) {
             let snapshot = await session.snapshot()
@@ -148,21 +181,6 @@ struct StackRunner: Sendable {
             throw runner.operation.error ?? error
         }
         if let error = runner.operation.error { throw error }
-    }
-
-    private func waitForServices(of deployment: StackDeployment, _ wait: RolloutWait) async throws
-        -> RolloutResult
-    {
-        let services = deployment.services
-        guard let rollback = deployment.rollback, !waits else {
-            return try await wait.follow(services, toEnd: waits)
-        }
-        // Another service that is already down must not keep the command running.
-        let restored = RolloutWatch(services.filter { rollback.covers($0.name) })
-        guard await wait.needsSupervision(restored) else {
-            return await wait.currentProgress(at: RolloutWatch(services))
-        }
-        return try await wait.supervise(restored)
     }
 
     private func follow(

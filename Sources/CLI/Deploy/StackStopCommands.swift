@@ -17,7 +17,7 @@ struct StackStopCommand: RequestCommand {
             volumes are kept. Use `skep stack start` to restore the counts.
 
             Examples:
-              skep stack stop staging --wait
+              skep stack stop staging
               skep stack stop staging --dry-run
             """
     )
@@ -61,7 +61,7 @@ struct StackStartCommand: RequestCommand {
             volumes. A service that was scaled or deployed since then keeps its new count.
 
             Examples:
-              skep stack start staging --wait
+              skep stack start staging
             """
     )
 
@@ -79,11 +79,7 @@ struct StackStartCommand: RequestCommand {
                 let count = Amount.count(Int(clamping: service.spec.mode.replicas ?? 0), "replica")
                 runner.progress.note("\(service.name) is not stopped, and keeps \(count)")
             }
-            let stopped = servers.filter { $0.stoppedCount != nil }
-
-            // Without a stopped service, the wait shows whether an earlier start has succeeded.
-            let started = stopped.isEmpty ? servers : stopped
-            return try await runner.run("Start", started.map { ServiceRequest(.start, of: $0.id) })
+            return try await runner.run("Start", servers.map { ServiceRequest(.start, of: $0.id) })
         }
     }
 }

@@ -12,7 +12,7 @@ struct WaitCommand: ScriptCommand {
         discussion: """
             Exits with 0 when all tasks are updated and running. Exits with 1 if an update \
             fails, is rolled back or is superseded by a later update, or if no node is eligible \
-            for a global service. Exits with 124 on timeout. \
+            for a global service. Exits with 1 if a task keeps crashing, and with 124 on timeout. \
             For jobs and other tasks that are expected to exit, it waits until they complete. \
             For a canary, it advances the steps that pass, and aborts if one fails.
 
@@ -38,7 +38,8 @@ struct WaitCommand: ScriptCommand {
             let services = try selection.services(in: await session.snapshot().store, progress)
             var wait = wait
             wait.gates = gates.gates
-            if !gates.gates.isEmpty, services.allSatisfy({ $0.spec.canary == nil }) {
+            wait.canaryStop = .never
+            if gates.needCanary, services.allSatisfy({ $0.spec.canary == nil }) {
                 progress.warn("no canary is in progress, so the gates do not run")
             }
             return try output.finish(try await wait.wait(forUpdatesOf: services), after: progress)
@@ -57,8 +58,8 @@ struct WaitOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
             """
-            Maximum time to wait, such as 90s or 5m. Exits with 124 on timeout. (default: no \
-            limit)
+            Maximum time to wait, such as 90s or 5m. Exits with 124 on timeout. (default: until \
+            there is no progress for 5m)
             """,
             valueName: "duration"
         )
@@ -75,6 +76,7 @@ struct WaitOptions: ParsableArguments {
             session: session,
             progress: progress,
             timeout: timeout,
+            endsWhenIdle: timeout == nil,
             allowsNoEligibleNode: eligibility.allowNoEligibleNode
         )
     }

@@ -82,7 +82,7 @@ extension SystemEnvironment {
             isStopped: isStopped
         )
         return await Self.end(reporting: wait.progress) {
-            try await StackRunner(wait: wait, waits: true).undo(rollback, checksImages: true)
+            try await StackRunner(wait: wait).undo(rollback, checksImages: true)
         }
     }
 

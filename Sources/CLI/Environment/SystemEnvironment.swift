@@ -6,6 +6,7 @@ import Curses
 import FoundationEssentials
 import NodeAccess
 import NodeCalls
+import Operations
 import Stacks
 import SwarmModel
 import Synchronization
@@ -50,7 +51,26 @@ final class SystemEnvironment: ConsoleEnvironment {
     }
 
     func checkBuilds(of specs: [ServiceSpec]) async throws(EngineError) -> [String] {
-        try await BuildCheck(session: session, engines: engines).warnings(for: specs)
+        let warnings = try await BuildCheck(session: session, engines: engines).warnings(for: specs)
+        var denied: [ServiceSpec] = []
+        for spec in specs
+        where await RollbackLogin(for: spec, sendsLogin: false, in: session) == .stored {
+            denied.append(spec)
+        }
+        return try await warnings
+            + ImageCheck(session: session, engines: engines).warnings(for: denied)
+    }
+
+    func provideImage(of spec: ServiceSpec, sendsLogin: Bool) async throws(EngineError) -> [String]
+    {
+        let image = spec.withoutMarker.task.container.image
+        let response = await ImageResponse(
+            image,
+            from: session,
+            RequestOptions(sendsRegistryAuth: sendsLogin)
+        )
+        guard response.rulesOutPull else { return [] }
+        return try await ImageCheck(session: session, engines: engines).warnings(for: [spec])
     }
 
     func lessons() async -> [LessonEntry] {

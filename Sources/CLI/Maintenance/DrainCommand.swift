@@ -8,66 +8,59 @@ import Reports
 import SwarmModel
 import SwarmStore
 
-/// `skep drain`: moves all tasks off a node, optionally with a safe drain.
+/// `skep drain`: moves all tasks off a node.
 struct DrainCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "drain",
         abstract: "Move all tasks off a node.",
         discussion: """
-            Docker's own drain stops tasks before their replacements run. With --safe, each \
-            replacement starts first, except for services that write data. No drain takes a \
-            service off its data unless you accept that risk, and a safe drain also protects \
-            the other services and the quorum.
+            Starts each replacement first where it can, waits for running jobs, and then stops the \
+            rest. It refuses if a service would lose its last task or leave its data, unless you \
+            accept that risk. It exits with 0 when the node is empty and the replacements run.
 
             Examples:
-              skep drain node3 --wait
-              skep drain node3 --safe --dry-run
+              skep drain node3
+              skep drain node3 --dry-run
               skep drain node3 --stop-in-place db
-              skep drain node3 --safe --accept data:cache
+              skep drain node3 --now --accept data:cache
             """
     )
 
     @OptionGroup var arguments: DrainArguments
 
     @OptionGroup var probe: ProbeOptions
-    @OptionGroup var change: ChangeOptions
+    @OptionGroup var change: NodeOptions<DetachOption>
 
-    private var safe: Bool { arguments.safe }
     private var drainOptions: DrainOptions { arguments.drainOptions }
 
     func validate() throws {
-        guard safe || change.isDryRun || !drainOptions.impliesSafeDrain else {
-            throw ValidationError("--parallel and this --accept require --safe or --dry-run")
+        try change.waiting.reject(with: ["--probe": probe.url != nil])
+        if change.waiting.detach, !arguments.now {
+            throw ValidationError(
+                "skep must stay to move the tasks, so remove --detach, or add --now to stop them at once"
+            )
         }
     }
 
     func run(in console: HostingConsole?) async throws {
         try await change.run(in: console, probing: probe) { session, progress in
-            let wait = change.wait || probe.url != nil
             let nodes = NodeRunner(session: session, progress: progress)
             try await drainOptions.checkNames(in: session)
             let node = try await nodes.node(called: arguments.name)
             let options = SafeDrain.Options(
                 for: node,
                 parallelism: drainOptions.parallel,
+                isStrict: arguments.safe,
                 accepted: drainOptions.accept + (try await stoppedInPlace(on: node, nodes))
             )
-            let runner = DrainRunner(nodes: nodes, options: options)
+            let runner = DrainRunner(
+                wait: change.wait(in: session, progress).following(change.waiting),
+                options: options,
+                isImmediate: arguments.now
+            )
             if change.isDryRun { return try await report(of: node, runner, progress) }
             try await session.writeGate.check()
-            guard node.spec.availability != .drain || node.marker != nil else {
-                if safe || wait { try await runner.waitUntilEmpty(node) }
-                progress.note("\(node.displayName) is already drained")
-                return .done
-            }
-            guard safe else {
-                try await runner.drainPlainly(node, waits: wait)
-                progress.note(
-                    wait ? "\(node.displayName) is drained" : "\(node.displayName) is draining"
-                )
-                return .done
-            }
-            return try await Self.drain(node, runner)
+            return try await runner.drain(node)
         }
     }
 
@@ -88,70 +81,19 @@ struct DrainCommand: ScriptCommand {
         }
     }
 
-    /// Drains a node safely, unless there is a risk that the user has not accepted.
-    static func drain(_ node: Node, _ runner: DrainRunner, isDryRun: Bool = false) async throws
-        -> SkepExitCode
-    {
-        let progress = runner.nodes.progress
-        let risks = try await runner.risks(of: node).risks
-        let refused = runner.refused(risks, on: node)
-        guard refused.isEmpty else {
-            progress.warn("skep: cannot drain \(node.displayName) safely:")
-            for risk in refused { progress.warn("  \(risk.message)") }
-            for fix in refused.flatMap(\.fixes) { progress.warn(fix.text.english) }
-            let stoppable = refused.filter { $0.kind == .data }.compactMap(\.service).uniqued()
-            if !stoppable.isEmpty {
-                let options = stoppable.map { "--stop-in-place " + QuotedCommand.quoted($0) }
-                progress.warn(
-                    "To keep the data until the node is back, add \(options.joined(separator: " "))"
-                )
-            }
-            let flags = Risk.acceptFlags(for: refused, node: node.displayName)
-            progress.warn("To drain it anyway, add \(flags)")
-            return .failed
-        }
-        for risk in risks where risk.kind == .downtime { progress.warn(risk.message) }
-        if isDryRun { return .done }
-        let drain = try await runner.drainSafely(node)
-        for warning in drain.warnings { progress.warn(warning) }
-        switch drain.phase {
-        case .done:
-            for obstacle in drain.obstacles {
-                progress.warn("stopped without a replacement: \(obstacle.message)")
-            }
-            if drain.isLost { progress.warn("\(drain.name): \(drain.summary)") }
-            progress.note(
-                "\(drain.name) is drained\(drain.blocked.isEmpty && !drain.isLost ? ", safely" : "")"
-            )
-            return .done
-        case .canceled where drain.blocked.isEmpty:
-            progress.warn("skep: another client canceled the drain of \(drain.name)")
-        case .canceled:
-            progress.warn("skep: could not drain \(drain.name), so all specs were restored:")
-            for obstacle in drain.obstacles { progress.warn("  \(obstacle.message)") }
-        default: progress.warn("skep: \(drain.name): \(drain.summary)")
-        }
-        return .failed
-    }
-
     private func report(
         of node: Node,
         _ runner: DrainRunner,
         _ progress: ProgressLine
     ) async throws -> SkepExitCode {
-        // Only a safe drain has these options, so they imply --safe in a dry run.
-        let safe = safe || drainOptions.impliesSafeDrain
-        let (risks, expected) =
-            try await safe ? runner.risks(of: node) : runner.plainRisks(of: node)
+        let safe = arguments.safe
+        let check = try await DrainCheck(of: node, by: runner, needsForecast: true)
+        let (risks, refused) = (check.risks, check.refused)
         var response = CommandReport(
             schema: "skep.drain/1",
             list: "Risks",
             titles: risks.isEmpty ? [] : ["", "RISK", "IMPACT"]
         )
-        let refused =
-            safe
-            ? runner.refused(risks, on: node)
-            : await runner.plan(draining: node).refusals.map(\.risk)
         let question = "\(safe ? "Safe drain of" : "Drain") node \(node.displayName)"
         response.facts = [
             .init(key: "Node", value: .string(node.displayName)),
@@ -159,7 +101,7 @@ struct DrainCommand: ScriptCommand {
             .init(key: "IsSafe", value: .bool(safe)),
             .init(
                 key: "Expected",
-                value: refused.isEmpty ? expected.json(question: question) : .null
+                value: (refused.isEmpty ? check.expected?.json(question: question) : nil) ?? .null
             ),
         ]
         response.rows = risks.map { risk in
@@ -177,7 +119,7 @@ struct DrainCommand: ScriptCommand {
             )
         }
         var remarks = ["expected result of a \(safe ? "safe " : "")drain: "]
-        if refused.isEmpty {
+        if refused.isEmpty, let expected = check.expected {
             remarks[0] += expected.verdict.message
             remarks += expected.forecast.services.map { outlook in
                 "\(outlook.name): \(outlook.before) running now, at least "

@@ -7,126 +7,148 @@ import Reports
 import SwarmModel
 import SwarmStore
 
-/// Drains nodes, either with Docker's drain or with a safe drain.
+/// Drains a node, and waits until its tasks run elsewhere.
 struct DrainRunner: Sendable {
-    let nodes: NodeRunner
+    let wait: RolloutWait
     let options: SafeDrain.Options
+    /// Whether this is docker's drain, which stops the tasks before their replacements run.
+    var isImmediate = false
 
-    // MARK: - Risk checks
+    var session: any ClusterSession { wait.session }
+    var progress: ProgressLine { wait.progress }
+    private var nodes: NodeRunner { NodeRunner(session: session, progress: progress) }
 
-    /// Forecasts a safe drain, assuming that the user accepts all of its risks.
-    func risks(of node: Node, for requester: Claim.Kind = .drain) async throws -> (
-        risks: [Risk], expected: ExpectedResult
-    ) {
-        let snapshot = await nodes.session.snapshot()
-        nodes.progress.show("computing the forecast for \(node.displayName)")
-        var forecast = try await nodes.session.rehearse(
-            Risk.dryRun(draining: node, parallelism: options.parallelism, besides: options.accepted)
-        )
-        let inventories = await inventories(of: node, in: snapshot.store)
-        let risks =
-            Risk.operations(on: node, in: snapshot, for: requester)
-            + Risk.all(draining: node, in: snapshot, forecast: forecast, inventories: inventories)
-            .filter { !options.accepted.stopsInPlace($0.service ?? "") }
-        forecast.obstacles = []
-        return (
-            risks,
-            ExpectedResult(
-                forecast,
-                before: snapshot.store,
-                inventories: inventories,
-                nodes.progress
-            )
-        )
-    }
-
-    /// Forecasts Docker's drain.
-    func plainRisks(of node: Node) async throws -> (risks: [Risk], expected: ExpectedResult) {
-        let snapshot = await nodes.session.snapshot()
-        let plan = await plan(draining: node)
-        let forecast = try await nodes.session.forecast(ForecastRequest(plan.simulatedWrites))
-        let expected = await ExpectedResult(
-            forecast,
-            before: snapshot.store,
-            inventories: inventories(of: node, in: snapshot.store),
-            nodes.progress
-        )
-        let refused = plan.refusals.map(\.risk)
-        let risks =
-            refused
-            + expected.warnings.filter { warning in
-                !refused.contains { $0.cause == warning.cause && $0.service == warning.service }
-            }
-        return (risks, expected)
-    }
-
-    private func inventories(of node: Node, in store: Store) async -> NodeInventories {
-        await NodeEngines.inventories(
-            for: Risk.replicatedServices(on: node, in: store),
-            in: nodes.session
-        )
-    }
-
-    func plan(draining node: Node) async -> ChangePlan {
-        let snapshot = await nodes.session.snapshot()
-        return await NodeRequest(.availability(.drain), of: node.id).plan(
-            in: snapshot,
-            accepting: options.accepted,
-            inventories: inventories(of: node, in: snapshot.store)
-        )
-    }
-
-    func refused(_ risks: [Risk], on node: Node) -> [Risk] {
-        risks.filter {
-            !options.accepted.accepts($0, on: node.displayName)
+    /// Changes nothing if there is a risk that the user has not accepted.
+    func drain(_ node: Node, isDryRun: Bool = false) async throws -> SkepExitCode {
+        let name = node.displayName
+        guard node.spec.availability != .drain || node.marker != nil else {
+            if !wait.isDetached { try await waitUntilEmpty(node) }
+            progress.note("\(name) is already drained")
+            return .done
         }
-    }
-
-    // MARK: - Safe drain
-
-    /// Runs a safe drain to completion.
-    ///
-    /// It is canceled if a service cannot move.
-    func drainSafely(_ node: Node) async throws -> SafeDrain {
-        let store = await nodes.session.snapshot().store
-        return try await OperationLoop(session: nodes.session, progress: nodes.progress).run(
-            SafeDrain(node, options, owner: .current(), in: store),
-            accepting: options.accepted
-        )
-    }
-
-    // MARK: - Docker's drain
-
-    /// Sets the node's availability to drain.
-    ///
-    /// Its tasks stop before their replacements run.
-    func drainPlainly(_ node: Node, waits: Bool) async throws {
-        let plan = await plan(draining: node)
-        for refusal in plan.refusals.dropFirst() { nodes.progress.warn("skep: \(refusal.message)") }
-        try plan.checked()
-        for pin in plan.pins { nodes.progress.warn(pin.english) }
-        await warnOfHarm(of: plan, to: node)
-        try await nodes.update(node.id, .availability(.drain), accepting: options.accepted)
-        if waits { try await waitUntilEmpty(node) }
-    }
-
-    private func warnOfHarm(of plan: ChangePlan, to node: Node) async {
-        let snapshot = await nodes.session.snapshot()
-        guard snapshot.runningTasks(on: node.id) > 0 else { return }
-        let expected = await ExpectedResult(before: snapshot.store, nodes.progress) {
-            () throws(EngineError) in
-            try await nodes.session.forecast(ForecastRequest(plan.simulatedWrites))
+        let check = try await DrainCheck(of: node, by: self, needsForecast: options.isStrict)
+        guard check.refused.isEmpty else {
+            check.explainRefusal(of: node, by: self)
+            return .failed
         }
         // The cluster's own response reports a rejection.
-        for risk in expected?.warnings ?? [] where risk.cause != .rejected {
-            nodes.progress.warn(risk.message)
+        for risk in check.risks
+        where options.isStrict ? risk.kind == .downtime : risk.cause != .rejected {
+            progress.warn(risk.message)
         }
+        if isDryRun { return .done }
+
+        let before = await session.snapshot()
+        var replacements = RolloutWatch(
+            placing: Risk.replicatedServices(on: node, in: before.store),
+            in: before,
+            describedBy: RolloutDescriber()
+        )
+        var isClean = options.isStrict
+        if isImmediate {
+            try await nodes.update(node.id, .availability(.drain), accepting: options.accepted)
+            if wait.isDetached {
+                progress.note("\(name) is draining")
+                return .done
+            }
+            try await waitUntilEmpty(node)
+        } else {
+            let drain = try await move(from: node, in: before.store)
+            guard report(drain) else { return .failed }
+            isClean = isClean && drain.blocked.isEmpty && !drain.isLost
+            // A move has already watched its replacements.
+            let moved = drain.moves.filter { $0.state == .moved }.map(\.service)
+            replacements = RolloutWatch(replacements.services.filter { !moved.contains($0.id) })
+        }
+        if !replacements.services.isEmpty {
+            let result = try await wait.wait(for: replacements)
+            for line in result.reasons + result.notes { progress.warn(line) }
+            guard result.outcome.end == .done else {
+                progress.warn("skep: \(name) is empty, but not all replacements run")
+                return result.outcome.end
+            }
+        }
+        progress.note("\(name) is drained\(isClean ? ", safely" : "")")
+        return .done
+    }
+
+    /// The services whose runs on the node the default drain waits for.
+    func awaitedRuns(on node: Node, in store: Store) -> [String] {
+        SafeDrain(node, options, in: store).jobs
+    }
+
+    private func move(from node: Node, in store: Store) async throws -> SafeDrain {
+        var loop = OperationLoop<SafeDrain>(session: session, progress: progress)
+        var clock = ProgressClock()
+        loop.report = { [loop] runner, snapshot in
+            loop.show(runner, snapshot)
+            observe(node, moving: runner.moves.map(\.service), in: snapshot, &clock)
+            if wait.hasStalled(clock, now: snapshot.now) {
+                runner.stop(.stalled(ProgressClock.timeout))
+            }
+        }
+        let choices =
+            "To continue the drain, run the same command again. To undo it, run: skep activate \(QuotedCommand.quoted(store.argument(for: node.id)))"
+        do {
+            let drain = try await loop.run(
+                SafeDrain(node, options, owner: .current(), in: store),
+                accepting: options.accepted
+            )
+            if case .failed(.stopped(.stalled)) = drain.phase { throw WaitTimeout() }
+            return drain
+        } catch  where error is WaitTimeout || error is CancellationError {
+            progress.warn(choices)
+            throw error
+        }
+    }
+
+    private func observe(
+        _ node: Node,
+        moving services: [ServiceID] = [],
+        in snapshot: ClusterSnapshot,
+        _ clock: inout ProgressClock
+    ) {
+        let store = snapshot.store
+        let tasks = store.tasks(on: node.id).filter(\.isLive)
+        clock.observe(
+            tasks + services.flatMap { store.tasks(of: $0) },
+            in: store,
+            now: snapshot.now
+        )
+        if tasks.contains(where: {
+            store.service($0.serviceID)?.isRunningOnce(on: node.id, in: store) == true
+        }) {
+            clock.noteProgress(at: snapshot.now)
+        }
+    }
+
+    /// Returns whether the node is empty.
+    private func report(_ drain: SafeDrain) -> Bool {
+        for warning in drain.warnings { progress.warn(warning) }
+        switch drain.phase {
+        case .done:
+            for note in drain.stopNotes { progress.warn(note) }
+            if drain.isLost { progress.warn("\(drain.name): \(drain.summary)") }
+            return true
+        case .canceled where drain.obstacles.isEmpty:
+            progress.warn("skep: another client canceled the drain of \(drain.name)")
+        case .canceled:
+            progress.warn("skep: could not drain \(drain.name), so all specs were restored:")
+            for obstacle in drain.obstacles { progress.warn("  \(obstacle.message)") }
+            let flags = Risk.acceptFlags(for: drain.obstacles.map { Risk($0) }, node: drain.name)
+            progress.warn("To drain it anyway, add \(flags)")
+        default: progress.warn("skep: \(drain.name): \(drain.summary)")
+        }
+        return false
     }
 
     /// Waits until a draining node has no running tasks.
-    func waitUntilEmpty(_ node: Node) async throws {
+    private func waitUntilEmpty(_ node: Node) async throws {
         var isDraining = false
+        var clock = ProgressClock()
         try await nodes.wait { snapshot in
+            observe(node, in: snapshot, &clock)
+            try wait.checkProgress(clock, now: snapshot.now)
             guard snapshot.lostContact == nil else { return false }
             guard let now = snapshot.store.node(node.id) else {
                 throw CLIError("\(node.displayName) no longer exists")

@@ -48,10 +48,18 @@ struct MaintenanceCheck {
         }
         var options = SafeDrain.Options(parallelism: plan.drainOptions.parallelism)
         options.accepted = plan.acceptances
-        let runner = DrainRunner(nodes: nodes, options: options)
+        let runner = DrainRunner(
+            wait: RolloutWait(session: nodes.session, progress: nodes.progress),
+            options: options
+        )
         var risks = Risk.quorum(without: node, snapshot.managers)
         if plan.drainOptions.parallelism > 0, node.spec.availability != .drain {
-            risks = try await runner.risks(of: node, for: .maintenance).risks
+            risks = try await DrainCheck(
+                of: node,
+                by: runner,
+                for: .maintenance,
+                needsForecast: true
+            ).risks
         } else {
             risks += Risk.operations(on: node, in: snapshot, for: .maintenance)
             risks += Risk.abandonedData(on: node, in: store)
@@ -69,7 +77,7 @@ struct MaintenanceCheck {
         if let blocker = plan.blocker(of: node, in: snapshot) {
             warnings.append("the maintenance waits for \(blocker) to end")
         }
-        rejected = runner.refused(risks, on: node)
+        rejected = risks.filter { !options.accepted.accepts($0, on: node.displayName) }
         warnings += risks.filter { $0.kind == .downtime }.map(\.message)
     }
 

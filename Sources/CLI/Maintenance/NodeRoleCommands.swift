@@ -28,7 +28,7 @@ struct ActivateCommand: ScriptCommand {
     var names: [String]
 
     @OptionGroup var risks: AcceptOption
-    @OptionGroup var change: ChangeOptions
+    @OptionGroup var change: NodeOptions<DetachOption>
 
     func run(in console: HostingConsole?) async throws {
         try await change.run(in: console) { session, progress in
@@ -57,12 +57,10 @@ struct ActivateCommand: ScriptCommand {
                 try await nodes.update(node.id, .availability(.active), accepting: risks.accept)
                 progress.note("\(node.displayName) is active")
             }
-            guard change.wait, !change.isDryRun else { return .done }
-            if watch.services.isEmpty { return .done }
+            if change.waiting.detach || change.isDryRun || watch.services.isEmpty { return .done }
             return try await change.output.finish(
-                watch,
-                waits: true,
-                RolloutWait(session: session, progress: progress)
+                change.wait(in: session, progress).wait(for: watch),
+                after: progress
             )
         }
     }
@@ -78,7 +76,7 @@ struct ActivateCommand: ScriptCommand {
             return (service.isGlobal || isPending)
                 && nodes.contains { fit.mismatch(with: $0) == nil }
         }
-        return RolloutWatch(services.map { ServiceWatch($0, after: .presence, now: snapshot.now) })
+        return RolloutWatch(placing: services, in: snapshot, describedBy: RolloutDescriber())
     }
 }
 
@@ -134,7 +132,7 @@ struct RoleOptions: ParsableArguments {
     var names: [String]
 
     @OptionGroup var risks: AcceptOption
-    @OptionGroup var change: ChangeOptions
+    @OptionGroup var change: NodeOptions<DetachOption>
 
     /// Changes the role of each node, waiting for each change before starting the next.
     func run(to role: NodeRole, in console: HostingConsole?) async throws {
@@ -156,7 +154,10 @@ struct RoleOptions: ParsableArguments {
             if change.isDryRun { return await check(found, to: role, nodes) ? .done : .failed }
             for node in found {
                 guard await check([node], to: role, nodes) else { return .failed }
-                try await set(node, to: role, nodes)
+                try await nodes.update(node.id, .role(role), accepting: risks.accept)
+                if !change.waiting.detach || node.id != found.last?.id {
+                    try await wait(for: node, toBecome: role, nodes)
+                }
             }
             return .done
         }
@@ -184,11 +185,14 @@ struct RoleOptions: ParsableArguments {
         return !change.isDryRun || expected.forecast.rejections.isEmpty
     }
 
-    private func set(_ node: Node, to role: NodeRole, _ nodes: NodeRunner) async throws {
+    private func wait(for node: Node, toBecome role: NodeRole, _ nodes: NodeRunner) async throws {
         let name = node.displayName
-        try await nodes.update(node.id, .role(role), accepting: risks.accept)
+        let wait = change.wait(in: nodes.session, nodes.progress)
+        var clock = ProgressClock()
+        await clock.noteProgress(at: nodes.session.snapshot().now)
         nodes.progress.show("\(name): becoming a \(role.rawValue)")
         try await nodes.wait { snapshot in
+            try wait.checkProgress(clock, now: snapshot.now)
             guard let now = snapshot.store.node(node.id) else {
                 throw CLIError("\(name) no longer exists")
             }

@@ -1,5 +1,6 @@
 import Basics
 import ClusterSession
+import Localization
 import Operations
 import POSIX
 import Reports
@@ -25,6 +26,7 @@ struct NodeRunner: Sendable {
     {
         let request = NodeRequest(change, of: id)
         let plan = request.plan(in: await session.snapshot(), accepting: accepted)
+        for pin in plan.pins where plan.refusals.isEmpty { progress.warnOnce(pin.english) }
         try await session.send(plan, of: request, accepting: accepted, progress)
     }
 

@@ -14,11 +14,11 @@ struct ChangeRunner: Sendable {
     let output: OutputOptions
     var accepted: [RiskAcceptance] = []
     var isDryRun = false
-    var waits = false
+
     /// Whether the requests continue without a service that holds a release.
     var skipsHeldServices = true
-    /// The new images that the registry does not have, which a forecast would assume to run.
-    var missingImages: Set<String> = []
+    /// What the registry has said about the new images.
+    var lookups: [String: ImageResponse] = [:]
 
     var options: RequestOptions { RequestOptions(sendsRegistryAuth: wait.sendsRegistryAuth) }
     var session: any ClusterSession { wait.session }
@@ -48,10 +48,24 @@ struct ChangeRunner: Sendable {
             work.removeAll { $0.plan.skipReason != nil }
         }
         let plans = try work.map { try $0.plan.checked() }
+        let joined = plans.filter(\.draft.joinsRollback).flatMap(\.draft.services).map(\.spec)
+        let specs = plans.flatMap(\.commands).compactMap(\.spec) + joined
+        try wait.checkDetaching(from: specs, in: before)
+        runner.wait.undoCommands = work.compactMap {
+            ($0.request as? ServiceRequest)?.undoCommand(in: before.store)
+        }
         let rollbacks = plans.flatMap(\.draft.rollbacks)
         if !rollbacks.isEmpty {
-            try await wait.checkImages(of: rollbacks.map(\.spec), accepting: accepted)
+            try await wait.checkImages(
+                of: rollbacks.map(\.spec),
+                accepting: accepted,
+                isDryRun: isDryRun
+            )
         }
+        let unpullable = specs.filter {
+            lookups[$0.withoutMarker.task.container.image]?.rulesOutPull == true
+        }
+        try await wait.provideImages(of: unpullable, accepting: accepted, isDryRun: isDryRun)
         let end = await preview(plans, in: before.store)
         if isDryRun || progress.needsConfirmation { runner.wait.skipped.forEach(progress.warn) }
         if isDryRun { return runner.wait.skipped.isEmpty ? end : .failed }
@@ -59,9 +73,6 @@ struct ChangeRunner: Sendable {
         if !changed.isEmpty {
             try await progress.confirm("\(verb) \(changed.joined(separator: ", "))?")
         }
-
-        let joined = plans.filter(\.draft.joinsRollback).flatMap(\.draft.services).map(\.spec)
-        let specs = plans.flatMap(\.commands).compactMap(\.spec) + joined
         return try await reportingTemporaryConfigs(of: specs) {
             try await runner.send(work, in: before.store, inventories, finish: finish)
         }
@@ -94,15 +105,7 @@ struct ChangeRunner: Sendable {
             work.map(\.request)
         )
         if let finish { return try await finish(watch) }
-        let rollsBack = drafts.contains { $0.joinsRollback || !$0.rollbacks.isEmpty }
-        let isSupervised = rollsBack ? await wait.needsSupervision(watch) : false
-        let starting = drafts.flatMap(\.services).filter(\.isPartlyStarted).map(\.id)
-        let changed = watch.services.filter { sent[$0.id] != nil || starting.contains($0.id) }
-        let followed = await wait.followed(among: changed)
-        guard !waits, isSupervised || !followed.isEmpty else {
-            return try await output.finish(watch, waits: waits, wait)
-        }
-        return try await output.finish(wait.supervise(watch), after: progress)
+        return try await output.finish(wait.wait(for: watch), after: progress)
     }
 
     /// Names the services that still have a temporary update config when the work ends.
@@ -180,7 +183,10 @@ struct ChangeRunner: Sendable {
     private func forecast(_ commands: [ClusterCommand], in store: Store, isComplete: Bool) async
         -> ExpectedResult?
     {
-        if let warning = ImageResponse.warning(aboutMissing: missingImages) {
+        // A forecast assumes that every image can be pulled.
+        if let warning = ImageResponse.warning(
+            aboutMissing: Set(lookups.filter { $0.value == .missing }.keys)
+        ) {
             progress.warn(isComplete ? "The expected result is unknown: \(warning)" : warning)
             return nil
         }
@@ -214,14 +220,20 @@ struct ChangeRunner: Sendable {
             if case .rollback = request.kind, sent[request.id] == nil { joined.insert(request.id) }
         }
         let snapshot = try await session.snapshot(showing: services.map(\.id), reporting: progress)
-        let watches = services.compactMap { snapshot.store.service($0.id) }.map {
-            ServiceWatch(
-                $0,
-                after: joined.contains($0.id) ? .rollback : .change,
-                replicas: replicas[$0.id],
+        let watches = services.compactMap { snapshot.store.service($0.id) }.map { service in
+            let isChanged = sent[service.id] != nil || service.isPartlyStarted
+            let unsent: ServiceWatch.WaitPurpose =
+                joined.contains(service.id) ? .rollback : .presence
+            var watch = ServiceWatch(
+                service,
+                after: isChanged ? .change : unsent,
+                replicas: replicas[service.id],
                 now: snapshot.now
             )
-            .expecting(sent[$0.id], of: $0)
+            if watch.occasion == .presence, !sent.isEmpty, service.spec.canary == nil {
+                watch.role = .unchanged
+            }
+            return watch.expecting(sent[service.id], of: service)
         }
         return RolloutWatch(watches)
     }
@@ -251,5 +263,21 @@ extension ClusterCommand {
             store.network($0)?.name ?? $0.short
         }
         return fields.filter { !$0.isInternal }.map { "\(service.name): \($0.summary)" }
+    }
+}
+
+extension ServiceRequest {
+    /// The command that reverts the request, given the cluster before it.
+    fileprivate func undoCommand(in store: Store) -> QuotedCommand? {
+        guard let service = store.service(id) else { return nil }
+        switch kind {
+        case .scale:
+            return service.spec.mode.replicas.map { "skep scale \("\(service.name)=\($0)")" }
+        case .stop: return service.stack.map { "skep stack start \($0)" }
+        case .start: return service.stack.map { "skep stack stop \($0)" }
+        case .image, .unresolvedImage, .environment, .resume:
+            return "skep rollout undo \(service.name)"
+        case .pause, .rollback, .restart, .labels: return nil
+        }
     }
 }

@@ -48,12 +48,15 @@ struct ClaimRunner: Sendable {
         case .drain:
             guard let node else { throw CLIError("the node no longer exists") }
             let accepted = (node.marker?.run?.acceptances ?? []) + runner.accepted
-            return try await DrainCommand.drain(
+            let isStrict = node.marker?.run?.stopsRest != true
+            let options = SafeDrain.Options(
+                for: node,
+                parallelism: nil,
+                isStrict: isStrict,
+                accepted: accepted
+            )
+            return try await DrainRunner(wait: runner.wait, options: options).drain(
                 node,
-                DrainRunner(
-                    nodes: nodes,
-                    options: .init(for: node, parallelism: nil, accepted: accepted)
-                ),
                 isDryRun: isDryRun
             )
         case .rebalance:
@@ -126,8 +129,6 @@ struct ClaimRunner: Sendable {
         case .rollout where service?.spec.marker?.kind == .rollback:
             return try await waitForUpdate(gates: [])
         case .pause, .rollout:
-            var runner = runner
-            runner.waits = true
             return try await runner.run(
                 "Roll back service",
                 services.map { ServiceRequest(.rollback(to: nil), of: $0.id) }
@@ -155,6 +156,7 @@ struct ClaimRunner: Sendable {
         if isDryRun { return .done }
         var wait = runner.wait
         wait.gates = gates
+        wait.canaryStop = .never
         return try runner.output.finish(
             try await wait.wait(forUpdatesOf: services),
             after: progress

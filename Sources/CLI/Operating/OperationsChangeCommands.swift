@@ -100,11 +100,10 @@ struct OperationSelection: ParsableArguments {
                 progress.note("would \(verb) \(claim.description): \(claim.progress)")
             }
             let runner = ChangeRunner(
-                wait: RolloutWait(session: session, progress: progress),
+                wait: change.wait(in: session, progress),
                 output: change.output,
                 accepted: risks.accept,
-                isDryRun: change.isDryRun,
-                waits: change.wait
+                isDryRun: change.isDryRun
             )
             return try await body(
                 ClaimRunner(claim: claim, snapshot: snapshot, options: change, runner: runner)

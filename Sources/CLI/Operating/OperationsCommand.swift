@@ -91,8 +91,8 @@ struct OperationsWaitCommand: ScriptCommand {
         commandName: "wait",
         abstract: "Wait until an operation has ended.",
         discussion: """
-            Exits with 0 when the operation no longer exists, whatever its result. Exits with 1 \
-            if it is interrupted or paused, because it then needs an operator.
+            Exits with 0 if the operation succeeds, or had already ended. Exits with 1 if it fails \
+            or is canceled, and if it is interrupted or paused, because it then needs an operator.
 
             Examples:
               skep operations wait volume-move/shop_db
@@ -127,6 +127,7 @@ struct OperationsWaitCommand: ScriptCommand {
         let run = ScriptRun(target: target, progress: progress, timeout: timeout, onlyReads: true)
         try await run.run { session in
             try await session.snapshot().requireAccess(to: ["config"])
+            var watched: [String: WatchedOperation] = [:]
             try await NodeRunner(session: session, progress: progress).wait { snapshot in
                 guard snapshot.lostContact == nil else { return false }
                 let claims = Claim.all(in: snapshot.store, now: snapshot.now)
@@ -138,9 +139,26 @@ struct OperationsWaitCommand: ScriptCommand {
                     )
                 }
                 if let first = claims.first { progress.show("\(first.name): \(first.progress)") }
+                for claim in claims {
+                    let store = snapshot.store
+                    watched[claim.name, default: .init(claim: claim, first: store, last: store)]
+                        .last = store
+                }
                 return claims.isEmpty
             }
-            return .done
+            let snapshot = await session.snapshot()
+            let failures = watched.values.compactMap { $0.failure(in: snapshot) }.sorted()
+            guard failures.isEmpty else { throw CLIError(failures.joined(separator: "\n")) }
+            let services = watched.values.flatMap { $0.services(in: snapshot.store) }
+            if services.isEmpty { return .done }
+            let wait = RolloutWait(
+                session: session,
+                progress: progress,
+                endsWhenIdle: timeout == nil
+            )
+            let result = try await wait.wait(forUpdatesOf: services)
+            for line in result.reasons + result.notes { progress.warn(line) }
+            return result.outcome.end
         }
     }
 }

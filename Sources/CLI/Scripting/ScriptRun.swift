@@ -117,7 +117,9 @@ struct ScriptRun {
         } catch {
             progress.end()
             await session.close()
-            throw error
+            guard error is WaitTimeout else { throw error }
+            progress.warn("skep: \(error) (\(progress.last))")
+            return .timedOut
         }
     }
 

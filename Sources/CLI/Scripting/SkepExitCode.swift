@@ -1,3 +1,4 @@
+import Operations
 import SwarmModel
 import Basics
 import ArgumentParser
@@ -36,4 +37,9 @@ enum SkepExitCode: Int32 {
         report.rows = [CommandReport.Row(name: outcome, json: json, cells: [])]
         return report
     }
+}
+
+/// Ends a command whose wait has made no progress.
+struct WaitTimeout: Error, CustomStringConvertible {
+    var description: String { "timed out: \(StopReason.stalled(ProgressClock.timeout))" }
 }

@@ -133,6 +133,9 @@ package protocol ConsoleEnvironment: Sendable {
     /// Returns the warnings about the builds that a rollback returns to, or throws if one is gone.
     func checkBuilds(of specs: [ServiceSpec]) async throws(EngineError) -> [String]
 
+    /// Pulls a new image that the nodes cannot pull by themselves, and returns warnings, or throws.
+    func provideImage(of spec: ServiceSpec, sendsLogin: Bool) async throws(EngineError) -> [String]
+
     /// Opens an address in the user's browser, if a browser is available.
     func browse(_ address: String)
 
@@ -161,6 +164,10 @@ extension ConsoleEnvironment {
     package func lessons() async -> [LessonEntry] { [] }
 
     package func checkBuilds(of specs: [ServiceSpec]) async throws(EngineError) -> [String] { [] }
+
+    package func provideImage(of spec: ServiceSpec, sendsLogin: Bool) async throws(EngineError)
+        -> [String]
+    { [] }
 
     package func browse(_ address: String) {}
 

@@ -157,8 +157,17 @@ struct EffectRunner {
                 return outcome
             }
         case .send(let command, let options, let id):
-            respond(id, in: &group) { session throws(EngineError) in
-                try await session.send(command, options: options)
+            respond(id, in: &group) { [environment] session throws(EngineError) in
+                var warnings: [String] = []
+                if options.resolvesImage, !command.isVerbatim, let spec = command.command.spec {
+                    warnings = try await environment.provideImage(
+                        of: spec,
+                        sendsLogin: options.sendsRegistryAuth
+                    )
+                }
+                var outcome = try await session.send(command, options: options)
+                outcome.warnings += warnings
+                return outcome
             }
         case .createFromFile(let kind, let name, let path, let id):
             respond(id, in: &group) { [environment] session throws(EngineError) in

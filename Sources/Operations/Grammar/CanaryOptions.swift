@@ -56,15 +56,20 @@ package struct GateOptions: ParsableArguments {
             discussion: """
                 A shell command must exit with 0, and an http:// or https:// URL must return 2xx \
                 from the new tasks. A command gets their address in SKEP_CANARY_URL. \
-                With `manual`, the step also waits for `skep rollout promote`.
+                With `manual`, the step also waits for `skep rollout promote`. `logs` fails on new \
+                errors in the logs, also without a canary.
                 """,
             valueName: "gate"
         )
     )
     package var gates: [String] = []
 
+    package var needCanary: Bool { gates.contains(where: RolloutOptions.needsCanary) }
+
     package func validate() throws {
-        if gates.contains("") { throw ValidationError("--gate needs a command, a URL or manual") }
+        if gates.contains("") {
+            throw ValidationError("--gate needs a command, a URL, logs or manual")
+        }
     }
 
     package init() {}

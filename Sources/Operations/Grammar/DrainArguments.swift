@@ -6,8 +6,13 @@ package struct DrainArguments: SharedArguments {
     @Argument(help: ArgumentHelp("Node to drain.", valueName: "node"), completion: .nodes)
     package var name: String
 
-    @Flag(help: "Start each replacement task before stopping the old task. Implies --wait.")
+    @Flag(
+        help: "Refuse unless every task can move and the swarm keeps its quorum without the node."
+    )
     package var safe = false
+
+    @Flag(help: "Stop all tasks at once, as docker does, before their replacements run.")
+    package var now = false
 
     @Option(
         name: .customLong("stop-in-place"),
@@ -22,10 +27,18 @@ package struct DrainArguments: SharedArguments {
 
     @OptionGroup package var drainOptions: DrainOptions
 
+    package func validate() throws {
+        if now, safe || drainOptions.parallel != nil {
+            throw ValidationError(
+                "--now moves no task first, so remove \(safe ? "--safe" : "--parallel")"
+            )
+        }
+    }
+
     package init() {}
 }
 
-/// The options of a safe drain.
+/// The options that a drain and a maintenance share.
 package struct DrainOptions: ParsableArguments {
     @Option(
         help: ArgumentHelp(
@@ -38,7 +51,7 @@ package struct DrainOptions: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "Accept a risk: capacity, constraint, data, job, operation, quorum or service. Add :NAME to limit it to one service or node. Can be repeated.",
+            "Accept a risk: capacity, constraint, data, job, operation, quorum, release or service. Add :NAME to limit it to one service or node. Can be repeated.",
             valueName: "risk"
         )
     )
@@ -46,11 +59,6 @@ package struct DrainOptions: ParsableArguments {
 
     package func validate() throws {
         guard parallel != 0 else { throw ValidationError("--parallel must be at least 1") }
-    }
-
-    /// Whether an option was given that only a safe drain has.
-    package var impliesSafeDrain: Bool {
-        parallel != nil || accept.contains { ![.operation, .data].contains($0.kind) }
     }
 
     package init() {}

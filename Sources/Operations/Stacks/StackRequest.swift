@@ -18,7 +18,7 @@ package struct StackRequest: Hashable, Sendable {
     package var message = ""
     package var allowsNoEligibleNode = false
     /// Whether the command waits until the services run.
-    package var waits = false
+    package var waits = true
     package var inventories = NodeInventories()
     var facts = StackFacts()
 
@@ -81,6 +81,42 @@ package struct StackRequest: Hashable, Sendable {
 
     /// The full names, with the stack prefix, of the services that exist after the deployment.
     package var serviceNames: [String] { stack.services.map { name.scoped($0.name) } }
+
+    /// The specs that the deployment sends.
+    package func sentSpecs(in store: Store) -> [ServiceSpec] {
+        StackSteps(self, in: store).services(resolver: nil).compactMap { $0.command?.spec }
+    }
+
+    /// The sent specs whose images the nodes cannot pull by themselves.
+    package func unpullableSpecs(in store: Store) -> [ServiceSpec] {
+        guard facts.images.values.contains(where: \.rulesOutPull) else { return [] }
+        return sentSpecs(in: store).filter { spec in
+            let names = [
+                spec.withoutMarker.task.container.image,
+                spec.withoutMarker.labels[StackLabel.image] ?? "",
+            ]
+            return names.contains { facts.images[$0]?.rulesOutPull == true }
+        }
+    }
+
+    /// The services whose runs must end before the deployment starts, because it would stop them.
+    package func awaitedRuns(in store: Store) -> [Service] {
+        guard store.services(of: .stack(name.text)).contains(where: { $0.isRunningOnce(in: store) })
+        else { return [] }
+        return sentSpecs(in: store).compactMap { spec in
+            store.service(named: spec.name).flatMap {
+                waitsForRun(of: $0, before: spec, in: store) ? $0 : nil
+            }
+        }
+    }
+
+    func waitsForRun(of service: Service, before spec: ServiceSpec, in store: Store) -> Bool {
+        let replacesTasks =
+            spec.mode.isJob || spec.mode.replicas == 0
+            || !spec.withoutMarker.isSameRelease(as: service.userSpec)
+        return replacesTasks && service.isRunningOnce(in: store)
+            && !rollout.accepted.accepts(.job, service: service.name, node: name.text)
+    }
 
     /// The services that the deployment creates, starts, stops or gives new tasks.
     package func restartedServices(in store: Store) -> [Service] {
@@ -178,6 +214,9 @@ package enum ImageResponse: Hashable, Sendable {
     case missing
     /// The cluster does not use registries.
     case unregistered
+
+    /// Whether the registry has answered that the nodes cannot pull the image. Silence is no evidence.
+    package var rulesOutPull: Bool { self == .missing || failedLookup?.isDenied == true }
 
     package var failedLookup: FailedLookup? {
         guard case .unknown(let error) = self else { return nil }

@@ -73,6 +73,8 @@ private struct OperationScenarioWriter {
             (2, [Mount(source: "data", target: "/data")]),
             (1, [Mount(source: "data", target: "/data", readOnly: true)]),
         ])
+        // docker always sends this block. A saved world has it after a pin, and an unsaved one must too.
+        if !spec.task.container.mounts.isEmpty { spec.task.emptyBlocks.shown.insert(.placement) }
         var plan = ServicePlan(spec: spec)
         if draw.oneIn(5) { plan.avoidedNode = node() }
         return plan

@@ -167,8 +167,6 @@ extension ServicePlan {
     /// Returns the spec with names resolved to IDs, or `nil` if a named object does not exist.
     func spec(in store: Store) -> ServiceSpec? {
         var spec = self.spec
-        // docker always sends this block. A saved world has it after a pin, and an unsaved one must too.
-        if !spec.task.container.mounts.isEmpty { spec.task.emptyBlocks.shown.insert(.placement) }
         if let node = avoidedNode.flatMap({ NameBindings.node($0, in: store) }) {
             spec.task.placement.constraints.append("node.id != \(node.id)")
         }

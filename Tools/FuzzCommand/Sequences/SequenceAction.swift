@@ -9,16 +9,21 @@ enum SequenceAction: String, CaseIterable, Sendable {
     case stop, start, undo
     /// A stop that does not wait, so that the next action meets a container that is stopping.
     case quickStop = "quick-stop"
+    /// A bad release that does not wait, so that the next action meets it before its first crash.
+    case quickCrash = "quick-crash"
+    /// A variable that has nothing to do with any failure.
+    case variable
     case undoAtOnce = "undo-at-once"
     case undoStack = "undo-stack"
     case backup, move, drain
     case safeDrain = "safe-drain"
+    case drainNow = "drain-now"
     case acceptedDrain = "accepted-drain"
     case dockerRelease = "docker-release"
     case dockerCrash = "docker-crash"
 
     var isUndo: Bool { [.undo, .undoAtOnce, .undoStack].contains(self) }
-    var crashes: Bool { [.crash, .deployCrash, .dockerCrash].contains(self) }
+    var crashes: Bool { [.crash, .quickCrash, .deployCrash, .dockerCrash].contains(self) }
 
     /// Whether the user asks for another release, or for the rest of an unfinished one.
     var changesRelease: Bool {
@@ -29,10 +34,12 @@ enum SequenceAction: String, CaseIterable, Sendable {
     func mustSucceed(on stack: SequenceStack) -> Bool {
         // skep may be unable to keep each slot with its own volume, and Swarm pauses the update of a client whose database restarts.
         if stack == .client, self == .deploy { return false }
+        if self == .drain { return stack == .web }
         return stack != .slots
-            && [.release, .restart, .canary, .deploy, .rotate, .scaleUp, .stop, .backup].contains(
-                self
-            )
+            && [.variable, .release, .restart, .canary, .deploy, .rotate, .scaleUp, .stop, .backup]
+                .contains(
+                    self
+                )
     }
 }
 
@@ -54,7 +61,10 @@ struct SequenceStep: Sendable {
     }
 
     var isDocker: Bool { words.first == "docker" }
-    var waits: Bool { words.contains("--wait") }
+    /// A canary ends at its first step.
+    var waits: Bool {
+        words.first == "skep" && !words.contains("-d") && !words.contains("--canary")
+    }
     var acceptsDataLoss: Bool {
         zip(words, words.dropFirst()).contains { $0 == "--accept" && $1.hasPrefix("data") }
     }

@@ -44,7 +44,7 @@ extension SequencePlayer {
         // A failure is also false if the command has done its work.
         let isReached =
             swarm.writeCount != before.writeCount && !action.crashes && swarm.isHealthy()
-            && (step.waits || action == .backup)
+            && step.waits
             && swarm.services.allSatisfy { !$0.isRolledBackBySwarm }
         guard isRoutine || isReached else { return }
         CheckTally.count(.noProgress)
@@ -103,7 +103,7 @@ extension SequencePlayer {
     }
 
     /// Checks that an action does not stop half a stack (G6), change a release (G9) or spread one (G3).
-    func checkSideEffects(by action: SequenceAction, since before: SequenceSwarm) throws {
+    mutating func checkSideEffects(by action: SequenceAction, since before: SequenceSwarm) throws {
         if action == .stop {
             CheckTally.count(.serviceLeftDown)
             if let left = swarm.services.first(where: { $0.replicas > 0 }) {
@@ -117,6 +117,20 @@ extension SequencePlayer {
         for service in swarm.services {
             guard let old = before.store.service(service.id) else { continue }
             CheckTally.count(.revertedChange)
+            if service.replicas == 0, before.isUnfinished(old) {
+                unfinished.insert("\(old.name):\(old.tag)")
+            }
+            if old.replicas == 0, service.replicas > 0,
+                unfinished.contains("\(old.name):\(old.tag)")
+            {
+                CheckTally.count(.spreadRelease)
+                if service.tag != old.tag { continue }
+                throw violation(
+                    .spreadRelease,
+                    by: action.rawValue,
+                    "every task got the unfinished release \(old.tag)"
+                )
+            }
             // Swarm itself rolls back a release that crashes.
             if service.tag != old.tag, old.tag != "crash" {
                 throw violation(
@@ -127,11 +141,15 @@ extension SequencePlayer {
             }
             let had = before.serving(old).count { $0.tag != old.tag }
             guard had > 0, service.name == SequenceStack.main,
-                ![.scaleToZero, .drain].contains(action)
+                ![.scaleToZero, .stop, .quickStop, .drainNow].contains(action)
             else { continue }
             CheckTally.count(.spreadRelease)
             let has = swarm.serving(service).count { $0.tag != old.tag }
             if has >= had { continue }
+            if action == .drain, has > 0 {
+                CheckTally.excuse(.spreadRelease, "a drain leaves an old task")
+                continue
+            }
             if action == .scaleUp, old.tag != "crash", has > 0 {
                 CheckTally.excuse(.spreadRelease, "a healthy canary can be scaled")
                 continue

@@ -28,6 +28,8 @@ struct SequencePlayer: Sendable {
     var releases = UndoModel()
     /// The releases that have worked, but that Swarm has judged to have failed, each with the reason.
     private(set) var failedBySwarm: [String: String] = [:]
+    /// The releases, as `SERVICE:TAG`, that were stopped before their updates had finished.
+    var unfinished: Set<String> = []
     /// The constraints in the user's stack file.
     private(set) var constraints: [String]
     /// Whether an excused harm has lost data, after which nothing is left to judge.
@@ -86,7 +88,7 @@ struct SequencePlayer: Sendable {
         guard swarm.writeCount != before.writeCount else { return false }
 
         // A script continues as soon as a wait has succeeded.
-        let hasWaited = step.waits || [.rotate, .backup, .move, .quickStop].contains(action)
+        let hasWaited = step.waits || [.rotate, .quickStop, .quickCrash].contains(action)
         try pass(hasWaited && result.code == 0 ? .zero : Self.pause)
         noteVerdictsOfSwarm(on: action, since: before)
         if !action.changesRelease { try checkSideEffects(by: action, since: before) }
@@ -180,26 +182,28 @@ struct SequencePlayer: Sendable {
         let node = usedWorker?.displayName ?? stack.home
         func skep(_ line: String) -> SequenceStep { SequenceStep(name, "skep " + line) }
         switch action {
-        case .release, .crash: return skep("set image \(main)=\(image) --wait")
-        case .restart: return skep("restart \(main) --wait")
+        case .release, .crash: return skep("set image \(main)=\(image)")
+        case .restart: return skep("restart \(main)")
         case .canary: return skep("set image \(main)=\(image) --canary 1")
         case .promote: return skep("rollout promote \(main) --full")
         case .deploy, .deployCrash:
             let file = try write(stack.file(main: tag, other: newTag, constraints: constraints))
-            return skep("deploy -c \(file) shop --wait")
+            return skep("deploy -c \(file) shop")
         case .rotate: return SequenceStep(name, ":rotate key \(try write("new"))")
         case .scaleUp, .scaleToZero:
             let count = action == .scaleToZero ? 0 : stack.replicas + (stack.hasData ? 0 : 1)
-            return skep("scale \(main)=\(count) --wait")
-        case .stop, .start: return skep("stack \(name) shop --wait")
-        case .quickStop: return skep("stack stop shop")
-        case .undo: return skep("rollout undo \(main) --wait")
-        case .undoAtOnce: return skep("rollout undo \(main) --all-at-once --wait")
-        case .undoStack: return skep("rollout undo shop --wait")
+            return skep("scale \(main)=\(count)")
+        case .stop, .start: return skep("stack \(name) shop")
+        case .quickStop: return skep("stack stop shop -d")
+        case .quickCrash: return skep("set image \(main)=\(image) -d")
+        case .variable: return skep("set env \(main) STEP=\(newTag)")
+        case .undo: return skep("rollout undo \(main)")
+        case .undoAtOnce: return skep("rollout undo \(main) --all-at-once")
+        case .undoStack: return skep("rollout undo shop")
         case .backup: return skep("volume backup shop_data -o \(directory)/backup.tar")
         case .move: return skep("volume move shop_data --to node3 --yes")
         case .drain: return skep("drain \(node)")
-
+        case .drainNow: return skep("drain \(node) --now")
         case .safeDrain: return skep("drain \(node) --safe")
         case .acceptedDrain: return skep("drain \(node) --safe --accept data")
         case .dockerRelease, .dockerCrash:

@@ -58,13 +58,16 @@ enum SequenceStack: String, CaseIterable, Sendable {
         case .web:
             return common + [
                 .canary, .promote, .rotate, .restart, .scaleUp, .scaleToZero, .undoAtOnce,
-                .safeDrain, .dockerRelease, .dockerCrash,
+                .drain, .safeDrain, .variable, .quickCrash, .dockerRelease, .dockerCrash,
             ]
-        case .rollback: return common + [.deploy, .deployCrash, .undoStack, .dockerRelease]
+        case .rollback:
+            return common + [
+                .deploy, .deployCrash, .undoStack, .quickCrash, .scaleUp, .dockerRelease,
+            ]
         case .database:
             return common + [
                 .deploy, .rotate, .backup, .move, .scaleUp, .scaleToZero, .drain, .safeDrain,
-                .acceptedDrain, .dockerRelease,
+                .drainNow, .acceptedDrain, .dockerRelease,
             ]
         case .constrained:
             return common + [.deploy, .rotate, .backup, .move, .drain, .quickStop, .dockerCrash]

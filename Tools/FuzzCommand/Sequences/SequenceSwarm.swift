@@ -115,6 +115,12 @@ extension SequenceSwarm {
         }
     }
 
+    /// Whether an update has yet to replace the release before it, or to show that it works.
+    func isUnfinished(_ service: Service) -> Bool {
+        [.updating, .paused].contains(service.updateStatus?.state) && !works(service)
+            && (service.tag == "crash" || serving(service).contains { $0.tag != service.tag })
+    }
+
     /// The services of an idle swarm that lack a replica, or keep replacing one.
     var failing: [String] {
         services.filter { serving($0, for: .seconds(30)).count < $0.replicas }.map(\.name)

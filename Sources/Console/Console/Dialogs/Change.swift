@@ -12,7 +12,7 @@ indirect enum Change: Hashable, Sendable {
     case availability(NodeID, NodeAvailability)
     /// Drains a node by starting replacement tasks first, moving `parallelism` tasks of a service
     /// at a time.
-    case safeDrain(NodeID, parallelism: UInt64, stopsBoundServices: Bool = false)
+    case safeDrain(NodeID, parallelism: UInt64? = nil, isStrict: Bool = false)
     /// Balances the nodes by moving as few tasks as possible.
     case rebalance(RebalancePlan)
     case role(NodeID, NodeRole)
@@ -186,8 +186,8 @@ struct DialogOffer: Sendable {
 
 /// An alternative that a dialog offers next to its main action.
 enum AlternativeAction: Hashable, Sendable {
-    /// A safe drain, which keeps all replicas running, and its equivalent docker commands.
-    case safeDrain(NodeID, docker: QuotedCommand)
+    /// Docker's drain, which stops the tasks at once.
+    case drainNow(NodeID, docker: QuotedCommand)
     /// Pulls the new image on the nodes before the update starts.
     case pullFirst(ImagePullRequest)
     /// A rollback that replaces all tasks at the same time.
@@ -196,14 +196,11 @@ enum AlternativeAction: Hashable, Sendable {
     /// The button label.
     var verb: LocalizedText {
         switch self {
-        case .safeDrain: "Safe drain"
+        case .drainNow: "Drain now"
         case .pullFirst: "Pull first"
         case .allAtOnce: "All at once"
         }
     }
-
-    /// Whether the alternative avoids downtime and data loss that the main action can cause.
-    var isSafer: Bool { if case .safeDrain = self { true } else { false } }
 
     /// Whether the alternative replaces the dialog's main action, instead of preceding it.
     var replacesMainAction: Bool { if case .pullFirst = self { false } else { true } }
@@ -211,9 +208,7 @@ enum AlternativeAction: Hashable, Sendable {
     /// The change that performs this alternative on its own, without the dialog's main action.
     var change: Change {
         switch self {
-        // The plain drain, which this one replaces, would stop those services too.
-        case .safeDrain(let id, _):
-            .safeDrain(id, parallelism: ConsoleModel.drainParallelism, stopsBoundServices: true)
+        case .drainNow(let id, _): .availability(id, .drain)
         case .pullFirst(let imagePull): .storage(.pull(imagePull))
         case .allAtOnce(let change, _): change
         }
@@ -222,7 +217,7 @@ enum AlternativeAction: Hashable, Sendable {
     /// The equivalent docker commands.
     var docker: QuotedCommand {
         switch self {
-        case .safeDrain(_, let docker), .allAtOnce(_, let docker): docker
+        case .drainNow(_, let docker), .allAtOnce(_, let docker): docker
         case .pullFirst(let imagePull): "docker pull \(imagePull.image)"
         }
     }

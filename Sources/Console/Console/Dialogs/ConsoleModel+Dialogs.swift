@@ -23,9 +23,9 @@ extension ConsoleModel {
         origin: SafeText?
     ) -> [ConsoleEffect] {
         guard let cluster, !changes.isEmpty else { return [] }
-        layer = .dialog(
-            Dialog(changes, input: input, origin: origin ?? self.origin, cluster: cluster)
-        )
+        var dialog = Dialog(changes, input: input, origin: origin ?? self.origin, cluster: cluster)
+        if isRunningLessonKeys { dialog.focusAsInLessons() }
+        layer = .dialog(dialog)
         return []
     }
 
@@ -41,7 +41,6 @@ extension ConsoleModel {
             return ask(.chooseRollback(checklist), origin: dialog.origin)
         }
         var dialog = dialog
-        dialog.awaitsForecast = false
         // A lesson's solution types a whole image.
         if lessons.isPressingKey { dialog.field.selectRepositoryToo() }
         if let cluster, dialog.stepCount(with: key, in: cluster) {
@@ -96,14 +95,6 @@ extension ConsoleModel {
         if case .offer(let index) = dialog.focus {
             return ask(dialog.contents.offers[index].change, origin: dialog.origin)
         }
-        if prefersSafeButton(in: dialog), !dialog.skipsForecast, !dialog.isUnread,
-            shownForecast?.entry.isAsked == true
-        {
-            var dialog = dialog
-            (dialog.awaitsForecast, dialog.skipsForecast) = (true, isForecastLate)
-            layer = .dialog(dialog)
-            return []
-        }
         let lacksForecast = isForecastLate && dialog.isReady && !dialog.skipsForecast
         if dialog.isUnread || lacksForecast, dialog.focus != .cancel {
             var dialog = dialog
@@ -122,7 +113,7 @@ extension ConsoleModel {
             if let reason = situation.stallReason { return refuse(dialog, reason) }
             layer = nil
             switch alternative {
-            case .safeDrain, .allAtOnce:
+            case .drainNow, .allAtOnce:
                 guard let cluster else { return [] }
                 let chosen = Dialog(
                     [alternative.change],
@@ -143,33 +134,6 @@ extension ConsoleModel {
 
     private var isRunningLessonKeys: Bool {
         lessons.isPressingKey || lessons.run?.script.isActive == true
-    }
-
-    /// A lesson's solution must press the button that its author chose.
-    private func prefersSafeButton(in dialog: Dialog) -> Bool {
-        dialog.mayPreferAlternative && !isRunningLessonKeys
-    }
-
-    /// Focuses the safe alternative if the forecast shows that the main action does harm.
-    ///
-    /// Otherwise, an Enter that was waiting for the forecast now confirms the dialog.
-    mutating func chooseDefaultButton() -> [ConsoleEffect] {
-        guard case .dialog(var dialog) = layer, prefersSafeButton(in: dialog),
-            let entry = shownForecast?.entry, !entry.isAsked
-        else { return [] }
-        if let harm = DialogSummary.harm(of: entry.warnings) {
-            let harmed = entry.warnings.filter { [.downtime, .data].contains($0.kind) }.compactMap(
-                \.service
-            )
-            dialog.preferAlternative(
-                because: "\(harm) (\(Amount.list(harmed.uniqued(), limit: 3)))"
-            )
-        }
-        // A failed forecast is news to the user, who must then confirm again.
-        let isConfirmed = dialog.awaitsForecast && entry.error == nil && !dialog.isUnread
-        dialog.awaitsForecast = false
-        layer = .dialog(dialog)
-        return isConfirmed ? accept(dialog) : []
     }
 
     /// Performs a dialog's action, unless changes are currently blocked or its input is incomplete.

@@ -76,10 +76,6 @@ struct Dialog: Sendable {
     var showsDetails = false
     /// Whether the user has already pressed Enter once while the forecast was late.
     var skipsForecast = false
-    /// Whether the user pressed Enter before the forecast could choose the safe button.
-    var awaitsForecast = false
-    /// Why the safe alternative got the focus, or `nil` if it did not.
-    private(set) var avoided: LocalizedText?
     /// Whether the dialog received keys that look like text for another program.
     private(set) var hasStrayText = false
     private(set) var contents: DialogContent
@@ -258,13 +254,9 @@ struct Dialog: Sendable {
         (focus, hasMoved, hasStrayText) = (.cancel, true, true)
     }
 
-    /// Whether the main action has the focus only by default, although a safer one exists.
-    var mayPreferAlternative: Bool {
-        !hasMoved && focus == .accept && contents.alternative?.isSafer == true
-    }
-
-    mutating func preferAlternative(because reason: LocalizedText) {
-        (focus, avoided, awaitsForecast) = (.alternative, reason, false)
+    /// In a lesson file, Enter presses docker's drain, and Tab leads to the one that moves tasks first.
+    mutating func focusAsInLessons() {
+        if case .drainNow? = contents.alternative, isReady { focus = .alternative }
     }
 
     /// Whether Enter in the field confirms the dialog.
@@ -306,9 +298,10 @@ struct Dialog: Sendable {
     mutating func moveLessonFocus(by step: Int) {
         var order = (hasField ? [.field] : []) + lessonButtons
         if case .allAtOnce? = contents.alternative { order.removeAll { $0 == .alternative } }
-        // Lesson files count the presses from the main button of a drain.
-        let isDrain = !hasMoved && contents.alternative?.isSafer == true
-        moveFocus(from: isDrain ? .accept : focus, by: step, in: order)
+        if case .drainNow? = contents.alternative, isReady {
+            order = [.cancel, .alternative, .accept]
+        }
+        moveFocus(from: focus, by: step, in: order)
     }
 
     private mutating func moveFocus(from start: Focus, by step: Int, in order: [Focus]) {

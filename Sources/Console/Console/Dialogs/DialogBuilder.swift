@@ -19,7 +19,7 @@ struct DialogBuilder {
         self.cluster = cluster
         leaving = Set(
             changes.compactMap {
-                if case .availability(let id, .drain) = $0 { return id }
+                if case .safeDrain(let id, _, _) = $0 { return id }
                 return nil
             }
         )
@@ -62,9 +62,15 @@ struct DialogBuilder {
     func ownContents(of change: Change, input: String) -> DialogContent {
         switch change {
         case .availability(let id, let availability):
-            node(id) { availabilityContents($0, availability, leaving: leaving) }
-        case .safeDrain(let id, let count, let stopsBound):
-            node(id) { safeDrainContents($0, count, stopsBoundServices: stopsBound) }
+            node(id) { availabilityContents($0, availability) }
+        case .safeDrain(let id, let count, let isStrict):
+            node(id) {
+                drainContents(
+                    $0,
+                    .init(for: $0, parallelism: count, isStrict: isStrict),
+                    with: leaving
+                )
+            }
         case .rebalance(let plan): rebalanceContents(plan)
         case .role(let id, let role): node(id) { roleContents($0, role) }
         case .nodeLabels(let id): node(id) { labelContents($0, input: input) }

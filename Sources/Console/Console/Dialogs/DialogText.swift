@@ -45,7 +45,7 @@ struct DialogText {
         if let choice = contents?.explanation { risks.append(Line(choice)) }
         let head = wrapped(
             notices + [summary?.verdict].compactMap(\.self) + risks
-                + reminders(hasOwnHarm: summary?.statesOutcome == true)
+                + reminders
                 + (forecast?.existingFailures ?? [])
         )
         let description = contents?.lines ?? []
@@ -94,20 +94,9 @@ struct DialogText {
         return lines
     }
 
-    private func reminders(hasOwnHarm: Bool) -> [Line] {
-        var lines: [Line] = []
-        if !hasOwnHarm, let harm = dialog.avoided, let alternative = dialog.chosenAlternative {
-            lines.append(
-                Line(
-                    "\(alternative.verb) is selected, because \(dialog.contents.verb) \(harm).",
-                    .accent
-                )
-            )
-        }
-        if dialog.skipsForecast, model.isForecastLate {
-            lines.append(Line("Press Enter again to continue without the forecast.", .warn, .bold))
-        }
-        return lines
+    private var reminders: [Line] {
+        guard dialog.skipsForecast, model.isForecastLate else { return [] }
+        return [Line("Press Enter again to continue without the forecast.", .warn, .bold)]
     }
 
     private var unknownResult: [Line] { model.whyNoForecast.map { [Line($0, .dim)] } ?? [] }

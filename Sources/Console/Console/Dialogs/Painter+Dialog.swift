@@ -121,7 +121,7 @@ extension Painter {
         if dialog.contents.isDestructive || dialog.contents.needsAcceptance { return .bad }
         let hasWarnings =
             dialog.chosenAlternative == nil && model.shownForecast?.entry.warnings.isEmpty == false
-        return hasWarnings || dialog.avoided != nil || !dialog.contents.dangers.isEmpty
+        return hasWarnings || !dialog.contents.dangers.isEmpty
             ? .warn : .accent
     }
 

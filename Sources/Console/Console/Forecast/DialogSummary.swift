@@ -30,17 +30,6 @@ struct DialogSummary {
             || contents?.awaitedNodes.isEmpty == false
     }
 
-    /// Returns the harm that a safe drain would avoid, as the end of a sentence.
-    static func harm(of warnings: [Risk]) -> LocalizedText? {
-        let kinds = Set(warnings.map(\.kind))
-        return switch (kinds.contains(.downtime), kinds.contains(.data)) {
-        case (true, true): "causes downtime and leaves data behind"
-        case (true, false): "causes downtime"
-        case (false, true): "can leave data behind"
-        case (false, false): nil
-        }
-    }
-
     /// The worst outcome in one line, or `nil` if the first risk already states it.
     var verdict: Line? {
         guard let forecast = text.entry.forecast, let contents else { return nil }

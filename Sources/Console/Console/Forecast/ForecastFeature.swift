@@ -36,7 +36,6 @@ struct ForecastFeature: ConsoleFeature {
         switch event {
         case .received(.forecast(let id, let result)):
             model.handle(id, result)
-            return model.chooseDefaultButton()
         case .received(.placement(let question, let response)): model.handle(question, response)
         case .sync: return model.syncForecasts()
         default: break

@@ -105,7 +105,11 @@ enum NodeActions {
                 return "the node's availability is already \(availability.rawValue)"
             },
             perform: { model in
-                model.askAboutMarked { $0.node.map { .availability($0, availability) } }
+                model.askAboutMarked {
+                    $0.node.map {
+                        availability == .drain ? .safeDrain($0) : .availability($0, availability)
+                    }
+                }
             }
         )
     }

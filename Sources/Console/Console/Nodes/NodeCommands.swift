@@ -64,16 +64,18 @@ enum NodeCommands {
             words.insert("--parallel", at: index)
         }
         guard let arguments: DrainArguments = try call.parsed(words),
-            arguments.drainOptions.accept.isEmpty, arguments.stoppedInPlace.isEmpty,
-            arguments.safe || arguments.drainOptions.parallel == nil
+            arguments.drainOptions.accept.isEmpty, arguments.stoppedInPlace.isEmpty
         else { return try model.runSubcommand(call) }
         let node = try model.resolver().node(arguments.name)
-        guard arguments.safe else {
+        if arguments.now {
             return try model.ask(.availability(node.id, .drain), call: call)
         }
         if model.drains[node.id]?.isOver == false { return model.openText(.safeDrain(node.id)) }
-        let options = SafeDrain.Options(for: node, parallelism: arguments.drainOptions.parallel)
-        return try model.ask(.safeDrain(node.id, parallelism: options.parallelism), call: call)
+        let parallelism = arguments.drainOptions.parallel
+        return try model.ask(
+            .safeDrain(node.id, parallelism: parallelism, isStrict: arguments.safe),
+            call: call
+        )
     }
 
     static func onNode(

@@ -10,8 +10,7 @@ import SwarmStore
 extension DialogBuilder {
     func availabilityContents(
         _ node: Node,
-        _ availability: NodeAvailability,
-        leaving: Set<NodeID>
+        _ availability: NodeAvailability
     ) -> DialogContent {
         // Remove skep's temporary placement constraints too. Otherwise Swarm could stop tasks once
         // the node is active.
@@ -26,8 +25,7 @@ extension DialogBuilder {
             }
         var contents = DialogContent(
             title: "\(verb) node \(node.displayName)",
-            docker:
-                "docker node update --availability \(availability.rawValue) \(store.argument(for: node.id))",
+            docker: docker(setting: availability, of: node),
             verb: verb
         )
         contents.use(plan(.availability(availability), of: node))
@@ -47,51 +45,65 @@ extension DialogBuilder {
         case .drain:
             contents.explanation =
                 "A drain stops tasks without waiting for their replacements to start."
-            if let manager = node.manager {
-                let role: LocalizedText = manager.isLeader ? "leader" : "manager"
-                contents.addLine("The node keeps its \(role) role and its vote.", .dim)
-            }
+            addRole(of: node, to: &contents)
             addBoundServices(of: node, to: &contents)
             addVolumeMoves(from: node, to: &contents)
-            if leaving.count == 1 {
-                contents.alternative = .safeDrain(node.id, docker: safeDrainDocker(node))
-            }
         }
         return contents
     }
 
-    func safeDrainContents(_ node: Node, _ parallelism: UInt64, stopsBoundServices: Bool)
+    private func addRole(of node: Node, to contents: inout DialogContent) {
+        guard let manager = node.manager else { return }
+        let role: LocalizedText = manager.isLeader ? "leader" : "manager"
+        contents.addLine("The node keeps its \(role) role and its vote.", .dim)
+    }
+
+    /// `leaving` has the nodes that are drained together.
+    func drainContents(_ node: Node, _ options: SafeDrain.Options, with leaving: Set<NodeID>)
         -> DialogContent
     {
+        let name = node.displayName
         var contents = DialogContent(
-            title: "Safe drain of node \(node.displayName)",
+            title: options.isStrict
+                ? "Safe drain of node \(name)" : "\("Drain" as LocalizedText) node \(name)",
             docker: safeDrainDocker(node),
-            verb: "Safe drain"
+            verb: options.isStrict ? "Safe drain" : "Drain"
         )
-        contents.explanation = "A safe drain starts each replacement before it stops the old task."
+        contents.explanation =
+            options.isStrict
+            ? "A safe drain starts each replacement before it stops the old task."
+            : "Each replacement starts first if it can. The other tasks stop afterward."
         contents.addLine(
-            "Replacements start first, \(parallelism) at a time per service, except for services that write data.",
+            "Replacements start first, \(options.parallelism) at a time per service, except for services that write data.",
             .dim
         )
         contents.addLine("skep pauses the node and changes each service's spec temporarily.", .dim)
-        if stopsBoundServices { addBoundServices(of: node, to: &contents) }
-        addVolumeMoves(from: node, to: &contents)
-        var options = SafeDrain.Options(for: node, parallelism: parallelism)
+        var options = options
         options.asksUser = true
-        options.stopsBoundServices = stopsBoundServices
-        // A service that waits for the node has its own warning, and keeps its data.
-        contents.risks = { [cluster, awaited = contents.awaitedNodes] forecast in
-            Risk.all(
-                draining: node,
-                in: cluster.snapshot,
-                forecast: forecast,
-                inventories: cluster.inventories
-            )
-            .filter { awaited[$0.service ?? ""] == nil }
+        if options.isStrict {
+            contents.risks = { [cluster] in
+                Risk.all(
+                    draining: node,
+                    in: cluster.snapshot,
+                    forecast: $0,
+                    inventories: cluster.inventories
+                )
+            }
+            options.accepted = contents.risks(nil).filter { $0.kind == .data }.map {
+                $0.acceptance()
+            }
+        } else {
+            options.accepted = addLosses(on: node, with: leaving, to: &contents)
+            addRole(of: node, to: &contents)
+            let jobs = SafeDrain(node, options, in: store).jobs
+            if !jobs.isEmpty {
+                contents.addLine("The drain waits for \(Amount.list(jobs, limit: 3)) to exit.")
+            }
+            contents.alternative = .drainNow(node.id, docker: docker(setting: .drain, of: node))
         }
-        options.accepted = contents.risks(nil).filter { $0.kind == .data }.map { $0.acceptance() }
+        addVolumeMoves(from: node, to: &contents)
         contents.needsAcceptance = !options.accepted.isEmpty || !servicesWithData(on: node).isEmpty
-        contents.action = action(draining: node.id, options)
+        contents.action = action(draining: node.id, with: leaving, options)
         if node.spec.availability == .drain {
             contents.rejection =
                 "the node's availability is already \(NodeAvailability.drain.rawValue)"
@@ -99,18 +111,40 @@ extension DialogBuilder {
         return contents
     }
 
-    private func action(draining node: NodeID, _ options: SafeDrain.Options) -> DialogAction {
+    /// Warns of the services that lose their last task or their data, and returns those risks.
+    private func addLosses(
+        on node: Node,
+        with leaving: Set<NodeID>,
+        to contents: inout DialogContent
+    ) -> [RiskAcceptance] {
+        addBoundServices(of: node, to: &contents)
+        let data = plan(.availability(.drain), of: node).refusals.map(\.risk).filter {
+            $0.kind == .data
+        }
+        let losses = Risk.losses(on: node, draining: leaving, in: store)
+        // A service that waits for the node has its own warning.
+        let shown = (data + losses).filter { contents.awaitedNodes[$0.service ?? ""] == nil }
+        contents.risks = { _ in shown }
+        return (data + losses).map { $0.acceptance() }.uniqued()
+    }
+
+    private func action(
+        draining node: NodeID,
+        with leaving: Set<NodeID>,
+        _ options: SafeDrain.Options
+    ) -> DialogAction {
         let plan = ChangePlan(using: [.node(node)], in: cluster.snapshot)
         var options = options
         options.accepted += plan.refusals.map(\.override)
-        // The dialog itself asks the user to accept the risks to data.
-        let script = SafeDrain.dryRun(
-            of: node,
-            parallelism: options.parallelism,
-            accepting: [.data, .operation],
-            stopsBoundServices: options.stopsBoundServices
-        )
-        return DialogAction(plan: plan, forecast: .script(script)) { [options] in
+        var rehearsed = options
+        // The dialog asks about data and other operations, and cannot know how long a job runs.
+        rehearsed.accepted += ([.data, .operation] + (options.isStrict ? [] : [.job])).map {
+            RiskAcceptance($0)
+        }
+        rehearsed.asksUser = leaving.count <= 1
+        if !rehearsed.asksUser { rehearsed.accepted = RiskKind.allCases.map { RiskAcceptance($0) } }
+        let scripts = leaving.union([node]).sorted().map { SafeDrain.dryRun(of: $0, rehearsed) }
+        return DialogAction(plan: plan, forecast: .script(JointDryRun(scripts))) { [options] in
             $0.beginSafeDrain(node, options, origin: $1.dialog.origin)
         }
     }
@@ -218,6 +252,10 @@ extension DialogBuilder {
 
     private func location(of service: Service) -> DataLocation {
         DataLocation(of: service, in: store, now: cluster.snapshot.now)
+    }
+
+    private func docker(setting availability: NodeAvailability, of node: Node) -> QuotedCommand {
+        "docker node update --availability \(availability.rawValue) \(store.argument(for: node.id))"
     }
 
     private func safeDrainDocker(_ node: Node) -> QuotedCommand {

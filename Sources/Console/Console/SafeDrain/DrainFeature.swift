@@ -35,9 +35,6 @@ struct DrainFeature: ConsoleFeature {
 }
 
 extension ConsoleModel {
-    /// The default number of tasks per service to replace at the same time.
-    static let drainParallelism: UInt64 = 1
-
     // MARK: - User actions
 
     /// Starts a safe drain, or resumes one that an earlier console left unfinished.
@@ -49,7 +46,8 @@ extension ConsoleModel {
             let drain = SafeDrain(node, options, owner: owner, in: cluster.store)
             drains.tracked[id] = TrackedOperation(drain, accepted: options.accepted, origin: origin)
         }
-        return openText(.safeDrain(id)) + stepDrains()
+        // Of several nodes that are drained together, the first has the page.
+        return (shownDrainPhase?.isOver == false ? [] : openText(.safeDrain(id))) + stepDrains()
     }
 
     /// Reports safe drains that an earlier console started but did not finish.
@@ -62,8 +60,10 @@ extension ConsoleModel {
             }
         guard let first = left.first else { return }
         let names = Amount.list(left.map(\.displayName))
+        let options = first.marker?.run?.stopsRest == true ? [] : ["--safe"]
+        let arguments = CommandArguments.line(of: options + [cluster.store.argument(for: first.id)])
         toast(
-            "a safe drain of \(names) was interrupted: run :drain --safe \(CommandArguments.quoted(cluster.store.argument(for: first.id))) to resume",
+            "a safe drain of \(names) was interrupted: run :drain \(arguments) to resume",
             .warning
         )
     }
@@ -194,7 +194,8 @@ extension ConsoleMessage {
 extension SafeDrain {
     /// Returns whether the drain's page would look the same as before.
     fileprivate func looks(like before: SafeDrain) -> Bool {
-        phase == before.phase && moved == before.moved && healthy == before.healthy
+        phase == before.phase && jobs == before.jobs && moved == before.moved
+            && healthy == before.healthy
             && moves.elementsEqual(before.moves) {
                 $0.state == $1.state && $0.waitsForUpdate == $1.waitsForUpdate
                     && $0.replacedOtherTasks == $1.replacedOtherTasks

@@ -38,7 +38,7 @@ enum DeployCommands {
             if verb == "rm" { return try model.ask(.removeStack(name), call: call) }
             if verb != "export" {
                 return try model.run(
-                    subcommand: ["stack", verb, "--wait", "--", name],
+                    subcommand: ["stack", verb, "--", name],
                     title: verb == "stop" ? "Scale stack \(name) to 0" : "Start stack \(name)",
                     line: call.line
                 )

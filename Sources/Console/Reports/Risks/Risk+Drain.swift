@@ -14,19 +14,26 @@ extension Risk {
             .map { "--accept " + QuotedCommand.quoted($0) }.joined(separator: " ")
     }
 
-    /// Returns the dry run of a safe drain that continues past its obstacles, as it does once the
-    /// user has accepted them.
-    package static func dryRun(
-        draining node: Node,
-        parallelism: UInt64,
-        besides accepted: [RiskAcceptance] = []
-    ) -> any ForecastScript {
-        SafeDrain.dryRun(
-            of: node.id,
-            parallelism: parallelism,
-            accepting: RiskKind.allCases,
-            besides: accepted
-        )
+    /// Returns the dry run of a drain that continues past its obstacles, as it does once the user has
+    /// accepted them.
+    package static func dryRun(draining node: Node, _ options: SafeDrain.Options)
+        -> any ForecastScript
+    {
+        var options = options
+        options.accepted += RiskKind.allCases.map { RiskAcceptance($0) }
+        return SafeDrain.dryRun(of: node.id, options)
+    }
+
+    /// Returns the services that the default drain of a node, together with others, leaves without a task.
+    package static func losses(on node: Node, draining others: Set<NodeID> = [], in store: Store)
+        -> [Risk]
+    {
+        let present = Set(store.tasks(on: node.id).filter(\.isServing).map(\.serviceID))
+        return store.services.filter {
+            present.contains($0.id) && !StopInPlace.holds($0, on: node.id)
+        }
+        .compactMap { $0.loss(draining: others.union([node.id]), in: store) }.map { Risk($0) }
+        .namingUsers(in: store)
     }
 
     /// Returns the risks of a safe drain, for its dialog and its subcommand.

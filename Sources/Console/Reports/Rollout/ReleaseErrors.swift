@@ -26,6 +26,8 @@ package struct ReleaseErrors: Sendable {
     package let messages: [Message]
     /// Whether a new task has run long enough for a warning before the end of its update.
     package let isPastStartup: Bool
+    /// Whether a log that the comparison needs could not be read.
+    package let lacksEvidence: Bool
 
     package init(of tasks: SampledTasks, in sample: ErrorSample) {
         let old = tasks.old.compactMap { sample.logs[$0.id] }
@@ -41,6 +43,8 @@ package struct ReleaseErrors: Sendable {
             sample.logs[task.id].map { $0.period.upperBound - task.startTime >= Self.startup }
                 == true
         }
+        lacksEvidence =
+            new.isEmpty ? !tasks.new.isEmpty : old.isEmpty && new.contains { !$0.recent.isEmpty }
         let known = Set(old.flatMap(\.patterns))
         let errors = new.flatMap(\.recent)
         var reported = errors.prefix(0)

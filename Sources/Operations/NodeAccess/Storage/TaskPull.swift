@@ -10,9 +10,14 @@ struct TaskPull {
 
     /// - Throws: an error if the node cannot pull the image.
     func pull(_ image: String, on node: NodeID) async throws(EngineError) {
+        try await start(pinned(image), on: node)
+    }
+
+    /// - Throws: an error if the node has no copy of the image, and cannot pull it.
+    func start(_ image: String, on node: NodeID) async throws(EngineError) {
         let spec = PullAhead.service(
             named: "skep-pull-\(node.short)",
-            image: try await pinned(image),
+            image: image,
             placement: Placement(constraints: ["node.id == \(node)"])
         )
         // Remove a service that was left behind by a killed skep process.
@@ -55,7 +60,11 @@ struct TaskPull {
 
     /// Waits for the pull and returns an error message if it fails.
     private func wait(for service: ServiceID, on node: NodeID) async -> String? {
+        var wasSeen = false
         for await snapshot in await session.snapshots() {
+            let exists = snapshot.store.service(service) != nil
+            if wasSeen, !exists { return "another client has ended the pull" }
+            wasSeen = exists
             let pull = PullProgress(of: service, in: snapshot.store)
             if pull.total > 0, pull.isOver { return pull.failures.first }
             guard let present = snapshot.store.node(node), present.status.state == .ready else {

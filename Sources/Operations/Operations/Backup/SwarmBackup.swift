@@ -231,7 +231,7 @@ extension NetworkSpec {
 }
 
 extension SwarmBackup.SavedService {
-    /// Saves a service without temporary changes, and a canary as its last approved release.
+    /// Saves a service without temporary changes, and without an unfinished release.
     fileprivate init(_ service: Service, _ engineSpec: JSONValue?, in store: Store, now: Moment)
         throws
     {

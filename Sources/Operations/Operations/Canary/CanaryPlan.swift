@@ -129,13 +129,16 @@ package struct RolloutOptions: Hashable, Sendable {
     /// The value of `--gate` that makes each step wait for a promotion.
     package static let manualGate = "manual"
 
+    /// The value of `--gate` that fails a canary step or an update on new errors in its logs.
+    package static let logGate = "logs"
+
     /// The steps of an ordinary update.
     package static let noCanary = "100%"
 
     /// The canary steps, which override a service's label.
     package var steps: String?
     package var bake: Duration?
-    /// Commands, URLs and ``manualGate``.
+    /// Commands, URLs, ``logGate`` and ``manualGate``.
     package var gates: [String] = []
     /// Whether a probe has an error limit.
     package var hasProbe = false
@@ -155,6 +158,9 @@ package struct RolloutOptions: Hashable, Sendable {
     /// Whether the deployment is a ``StackDeployment``.
     package var isStaged: Bool { isOrdered || isAtomic }
     package var automaticGates: [String] { gates.filter { $0 != Self.manualGate } }
+    /// Whether there is a bake time, or a gate that only a canary can have.
+    package var needsCanary: Bool { bake != nil || gates.contains(where: Self.needsCanary) }
+    package static func needsCanary(gate: String) -> Bool { gate != logGate }
 
     /// Returns the canary plan for a service with these labels, or `nil` if it has none.
     package func canaryPlan(labels: [String: String]) throws(CanaryPlan.Invalid) -> CanaryPlan? {

@@ -41,6 +41,13 @@ package struct CanarySupervisor: Sendable {
             && canaries.allSatisfy { $0.isMonitored && !isAborting($0) }
     }
 
+    /// Whether a canary waits for a promotion, or for conditions that this skep cannot check.
+    var needsOperator: Bool {
+        canaries.contains {
+            $0.isManual || !$0.conditions.isSubset(of: conditions.union([.promotion]))
+        }
+    }
+
     /// Whether no canary is left, except those that can neither continue nor be aborted.
     var isOver: Bool { decisions.isEmpty && canaries.allSatisfy(isAborting) }
 

@@ -82,6 +82,8 @@ package struct ServiceCanary: Sendable {
 
     /// When the service reached a step, or `nil` if it has not.
     func arrival(at step: Int, in store: Store, now: Moment) -> Moment? {
+        // A stopped canary has no evidence, which is not a pass.
+        if total == 0, state.expected > 0 { return nil }
         let target = target(at: step)
         // Swarm stops scheduling a pending task when the spec changes (NSN-3), so wait for all of them.
         guard starts.count >= max(target, updated) else { return nil }
@@ -130,13 +132,17 @@ package struct ServiceCanary: Sendable {
 }
 
 extension Service {
-    /// The last approved release and its spec, if the service is in a canary.
+    /// The last good release and its spec, if a later release is unfinished.
     ///
     /// That release may no longer be able to run.
     package func approvedRelease(in store: Store, now: Moment) -> (
         release: Release, spec: ServiceSpec
     )? {
-        guard let canary = ServiceCanary(self, in: store) else { return nil }
+        guard let canary = ServiceCanary(self, in: store) else {
+            let history = ReleaseHistory(of: self, in: store, now: now)
+            guard history.isOpen, let good = history.previousGood else { return nil }
+            return (good, history.spec(restoring: good))
+        }
         do {
             let rollback = try canary.rollback(in: store, now: now)
             return (rollback.target, rollback.spec)

@@ -1,3 +1,4 @@
+import ClusterSession
 import Localization
 import SwarmModel
 import SwarmStore
@@ -39,6 +40,7 @@ extension Admission {
             try judge(WriteEffect(of: service, sending: sent, in: store, now: now), &decision)
         }
         if requester.operation == nil, !requester.isVerbatim, !isSwarmsRollback {
+            startLastGoodRelease(of: service, &spec, &decision)
             adjustToUnfinishedUpdate(of: service, &spec, &decision)
         }
         let unprepared = decision
@@ -76,6 +78,35 @@ extension Admission {
         }
     }
 
+    /// A start gives its release to every task at once, so it returns from an unfinished one.
+    private func startLastGoodRelease(
+        of service: Service,
+        _ spec: inout ServiceSpec,
+        _ decision: inout Decision
+    ) {
+        func scaled(_ other: ServiceSpec) -> ServiceSpec {
+            var scaled = other
+            scaled.mode = spec.mode
+            scaled.labels[Service.stoppedLabel] = spec.labels[Service.stoppedLabel]
+            return scaled
+        }
+        guard service.spec.mode.replicas == 0, spec.mode.replicas != 0,
+            scaled(spec.withoutMarker).isSameSpec(as: scaled(service.spec.withoutMarker)),
+            !requester.accepted.accepts(.release, service: service.name, node: service.stack ?? ""),
+            let good = service.approvedRelease(in: store, now: now)
+        else { return }
+        // Only the marker of a start has a purpose beyond the unfinished release.
+        let startsSlots = spec.marker?.kind == .supervise && spec.marker != service.spec.marker
+        spec = startsSlots ? spec.keepingMarker(in: scaled(good.spec)) : scaled(good.spec)
+        let image = ImageMessages.short(good.spec.task.container.image)
+        decision.warnings.removeAll { $0.cause == .release }
+        decision.warn(
+            .release,
+            "\(service.name) starts with release \(good.release.number) (\(image)), because its last update did not finish. To start that one, add --accept release.",
+            of: service
+        )
+    }
+
     private func adjustToUnfinishedUpdate(
         of service: Service,
         _ spec: inout ServiceSpec,
@@ -88,7 +119,9 @@ extension Admission {
             spec = updated.userSpec
         }
         // Any change during an update overwrites the spec that Swarm would roll back to.
-        guard isReplaced || service.updateStatus?.state == .updating else { return }
+        guard isReplaced || service.updateStatus?.state == .updating, spec.mode.replicas != 0 else {
+            return
+        }
         let supervised = UpdatePause.supervised(spec, of: service, in: store, now: now)
         if supervised != spec {
             decision.warnings.append(Risk(.update, ServiceRequest.supervision, about: service.name))

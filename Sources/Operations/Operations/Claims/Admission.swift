@@ -1,4 +1,5 @@
 package import Basics
+import ClusterSession
 import Localization
 import SwarmModel
 import SwarmStore
@@ -91,6 +92,12 @@ struct Admission: Sendable {
         for hazard in hazards {
             // The plan of a deployment lists each job that it runs.
             if hazard.cause == .rerun, requester.operation == .deployment { continue }
+            // A deployment waits for a running job, unless the user accepts stopping it.
+            if hazard.cause == .job, requester.operation == .deployment,
+                !requester.accepted.accepts(.job, service: service.name, node: service.stack ?? "")
+            {
+                continue
+            }
             guard let remedy = hazard.remedy else {
                 decision.warn(hazard.cause, hazard.text, of: service)
                 continue

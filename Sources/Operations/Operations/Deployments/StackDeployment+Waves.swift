@@ -117,8 +117,7 @@ extension StackDeployment {
             guard !isStaged, let spec = command.spec, spec.marker?.kind == .supervise
             else { break }
             warn(
-                "\(spec.name): its last update had not finished, so Swarm's automatic rollback is off for this one. "
-                    + "skep rolls back instead while --wait, skep wait or a console is running."
+                "\(spec.name): its last update had not finished, so skep stays to roll back if this one fails."
             )
         case .rejected(let step, let error):
             var message = "failed to \(step.action): Error response from daemon: \(error.message)"
@@ -204,17 +203,36 @@ extension StackDeployment {
 
     mutating func watchWave(_ snapshot: ClusterSnapshot, since start: ClusterSnapshot) {
         let items = (startedWaves.last ?? []).sorted { $0.name < $1.name }
+        let changed = changedServices(since: start.store)
         let watches = items.compactMap { item -> ServiceWatch? in
             guard let service = snapshot.store.service(named: item.name) else { return nil }
-            return ServiceWatch(
+            var watch = ServiceWatch(
                 service,
                 after: item.spec == nil ? .presence : .change,
                 now: snapshot.now,
                 describedBy: text
             )
-            .expecting(item.spec ?? start.store.service(named: item.name)?.spec, of: service)
+            if !changed.isEmpty, !changed.contains(item.name) {
+                watch.role = wave < plan.waves.count ? .dependency : .unchanged
+            }
+            return watch.expecting(
+                item.spec ?? start.store.service(named: item.name)?.spec,
+                of: service
+            )
         }
         wait(for: watches)
+    }
+
+    /// Returns no names if the deployment only repeats or resumes an earlier one, whose result it reports.
+    private func changedServices(since store: Store) -> Set<String> {
+        guard DeploymentRecord(of: stack, in: store) == nil else { return [] }
+        let specs = (startedWaves + plan.waves).joined().compactMap(\.spec).filter { spec in
+            guard let stored = store.service(named: spec.name) else { return true }
+            // An update can also carry nothing but registry credentials.
+            return !stored.spec.isSameSpec(as: spec) || stored.spec.mode.isJob
+                || stored.updateStatus?.state.isPaused == true
+        }
+        return Set(specs.map(\.name))
     }
 }
 

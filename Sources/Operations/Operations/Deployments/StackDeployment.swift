@@ -248,7 +248,7 @@ package struct StackDeployment: RolloutFollowing {
         let events = watch.look(at: snapshot)
         if watch.outcome == .done {
             finishWaiting()
-        } else if let reason = watch.failureReason(in: snapshot.store) {
+        } else if let reason = watch.failureReason {
             // Do not undo the change of another client.
             if watch.outcome == .superseded {
                 end(.superseded, because: reason)

@@ -11,6 +11,8 @@ package struct NodeMarker: Hashable, Sendable {
         package let owner: OperationOwner
         package var parallelism: UInt64?
         var accepted: [String] = []
+        /// Set if a drain stops the tasks that cannot move, as it does without `--safe`.
+        package var stopsRest: Bool?
         /// The only service that a rebalance may move.
         package var service: ServiceID?
         /// Counts the heartbeats.

@@ -23,6 +23,8 @@ extension MoveObstacle {
         case .otherOperation: "another skep operation has a marker on it; see skep operations"
         case .nodeInUse(let name): "its node is in use by operation \(name); see skep operations"
         case .changedMeanwhile: "it changed after the rebalance was planned"
+        case .onlyTask: "no other node runs a task of this global service"
+        case .lastOldTask: "its update is unfinished, and no task of the old release would remain"
         case .noRoom(.notReady, _): "no other node is available"
         case .noRoom(.unmetConstraints, _): "no other node meets its constraints"
         case .noRoom(.missingPlugin, _): "the other nodes lack a plugin that it needs"

@@ -21,6 +21,8 @@ package enum MoveObstacle: Hashable, Sendable {
     /// The operation with this name holds the node, so a rebalance cannot pause it.
     case nodeInUse(String)
     case changedMeanwhile
+    /// The node has the only task of a global service, or the last old task of an unfinished release.
+    case onlyTask, lastOldTask
     /// A stop-first move is not started if the replacement would not fit on any node.
     case noRoom(FilterRejection, port: UInt32? = nil)
 
@@ -49,6 +51,7 @@ extension RiskKind {
         case .noRoom(let limit, _): self.init(limit)
         case .localVolume: self = .data
         case .runInProgress: self = .job
+        case .lastOldTask: self = .release
         default: self = .service
         }
     }

@@ -1,4 +1,4 @@
-package import ClusterSession
+import ClusterSession
 import Localization
 
 // The progress of a safe drain as the subcommands print it.
@@ -18,6 +18,8 @@ extension SafeDrain {
             return "moving\(open.isEmpty ? "" : " " + names): "
                 + "\(moved) of \(count) moved, \(healthy) healthy elsewhere"
         case .held: return "some services cannot move"
+        case .draining where protectsRun:
+            return "waiting for \(Amount.list(jobs, limit: 3)) to exit; --accept job does not wait"
         case .draining:
             return "draining the remaining tasks"
                 + (jobs.isEmpty
@@ -32,9 +34,14 @@ extension SafeDrain {
 
     package var status: String { "\(name): \(summary)" }
 
-    /// The services that could not move.
-    package var obstacles: [Obstacle] {
-        moves.compactMap { move in move.obstacle.map { Obstacle($0, of: move.name) } }
+    /// One line for each service that could not move, and whose tasks the drain has stopped.
+    package var stopNotes: [String] {
+        moves.compactMap { move in
+            guard let cause = move.obstacle else { return nil }
+            let isLost = obstacles.contains { $0.service == move.name }
+            return
+                "stopped \(isLost ? "without a" : "before its") replacement: \(move.name): \(cause.message)"
+        }
     }
 
     package var warnings: [String] { moves.compactMap(\.replacementWarning?.english) }

@@ -18,16 +18,24 @@ package struct SafeDrain: ClusterOperation {
         ///
         /// Otherwise it drains the node if every obstacle is accepted, and cancels itself if not.
         package var asksUser = false
-        /// Whether services that can run on no other node stop, instead of blocking the drain.
-        package var stopsBoundServices = false
+        /// Whether every task must move.
+        ///
+        /// Otherwise the drain waits for jobs, and only the loss of a last task is an obstacle.
+        package var isStrict = true
 
         package init(parallelism: UInt64 = 1) { self.parallelism = max(1, parallelism) }
 
         /// Keeps the parallelism of the node's unfinished drain, but not the risks that it accepted.
-        package init(for node: Node, parallelism: UInt64?, accepted: [RiskAcceptance] = []) {
+        package init(
+            for node: Node,
+            parallelism: UInt64?,
+            isStrict: Bool,
+            accepted: [RiskAcceptance] = []
+        ) {
             let run = node.marker?.kind == .drain ? node.marker?.run : nil
             self.init(parallelism: parallelism ?? run?.parallelism ?? 1)
             self.accepted = accepted
+            self.isStrict = isStrict
         }
     }
 
@@ -65,12 +73,15 @@ package struct SafeDrain: ClusterOperation {
     package private(set) var stopping: [String] = []
     /// The services that are down until the node returns.
     package private(set) var bound: [String] = []
-    /// The jobs with tasks on the node.
-    ///
-    /// Swarm does not move job tasks, so the drain waits until they end.
+    /// The jobs and one-shot services whose tasks on the node the drain waits for.
     package private(set) var jobs: [String] = []
     /// Whether the node went down before it was empty.
     package private(set) var isLost = false
+    /// What the drain needs consent for, once each service has moved or failed to.
+    package private(set) var obstacles: [Obstacle] = []
+    /// Whether the node must stay paused, because a drain would stop a run.
+    package private(set) var protectsRun = false
+    private let wasReady: Bool
     private var cleanup: NodeCleanup
     private let availability: NodeAvailability
     private var lease: NodeLease
@@ -83,7 +94,9 @@ package struct SafeDrain: ClusterOperation {
         var run = owner.map(NodeMarker.Run.init)
         run?.parallelism = options.parallelism
         run?.accepted = options.accepted.map(\.description)
+        if !options.isStrict { run?.stopsRest = true }
         lease = NodeLease(run)
+        wasReady = node.status.state == .ready
         self.node = node.id
         self.options = options
         name = node.displayName
@@ -124,6 +137,7 @@ package struct SafeDrain: ClusterOperation {
         for index in moves.indices where moves[index].obstacle != nil {
             moves[index].state = .waiting
         }
+        obstacles = []
         phase = .moving
     }
 
@@ -136,10 +150,20 @@ package struct SafeDrain: ClusterOperation {
 
     /// The phase after each service has moved or met an obstacle.
     private var phaseAfterMoves: Phase {
-        if blocked.isEmpty { return .draining }
+        let isAccepted = obstacles.allSatisfy(accepts)
+        if obstacles.isEmpty || isAccepted && !options.isStrict { return .draining }
         if options.asksUser { return .held }
-        let isAccepted = obstacles.allSatisfy { options.accepted.accepts(Risk($0), on: name) }
         return isAccepted ? .draining : .canceling
+    }
+
+    private func accepts(_ obstacle: Obstacle) -> Bool {
+        options.accepted.accepts(Risk(obstacle), on: name)
+    }
+
+    private func obstacle(of move: TaskMove, in store: Store) -> Obstacle? {
+        guard let cause = move.obstacle else { return nil }
+        if options.isStrict || RiskKind(cause) == .data { return Obstacle(cause, of: move.name) }
+        return store.service(move.service)?.loss(draining: [node], after: cause, in: store)
     }
 
     /// Ends the drain without a cleanup, because the cluster was rewound.
@@ -213,12 +237,17 @@ package struct SafeDrain: ClusterOperation {
             }
         }
 
+        if protectsRun {
+            addServices(in: store, now: now)
+            if protectsRun, node.spec.availability != .drain { return [] }
+        }
         if node.spec.availability != .drain || node.marker != nil {
             return [node.unmarking(as: .drain)]
         }
         let isEmpty = !store.tasks(on: node.id).contains { $0.isLive && $0.state >= .assigned }
-        isLost = !isEmpty && node.status.state != .ready
-        if isEmpty || isLost { phase = .done }
+        let isDown = node.status.state != .ready
+        isLost = !isEmpty && isDown && wasReady
+        if isEmpty || isDown { phase = .done }
         return []
     }
 
@@ -237,7 +266,10 @@ package struct SafeDrain: ClusterOperation {
             if moves[index].state == .waiting { claimed.append(moves[index]) }
             commands.append(command)
         }
-        if moves.allSatisfy(\.state.isOver) { phase = phaseAfterMoves }
+        if moves.allSatisfy(\.state.isOver) {
+            obstacles = moves.compactMap { obstacle(of: $0, in: store) }
+            phase = phaseAfterMoves
+        }
         return commands
     }
 
@@ -276,47 +308,48 @@ package struct SafeDrain: ClusterOperation {
         stopping = []
         jobs = []
         bound = []
+        protectsRun = false
         for service in store.services where ids.contains(service.id) {
+            let exits = Workload(of: service, in: store, now: now).exits
             if service.spec.mode.isJob {
                 jobs.append(service.name)
-            } else if (service.isGlobal && !Workload(of: service, in: store, now: now).exits)
-                || StopInPlace.holds(service, on: node)
-            {
+            } else if (service.isGlobal && !exits) || StopInPlace.holds(service, on: node) {
                 stopping.append(service.name)
-            } else if options.accepted.stopsInPlace(service.name)
-                || options.stopsBoundServices && service.spec.pin == nil
-                    && service.isBound(to: node, in: store)
-            {
+            } else if options.accepted.stopsInPlace(service.name) {
                 bound.append(service.name)
-            } else {
-                moves.append(
-                    TaskMove(
-                        .drain,
-                        of: service,
-                        from: node,
-                        parallelism: options.parallelism,
-                        in: store
-                    )
-                )
+            } else if options.isStrict || service.spec.marker?.node == node {
+                addMove(of: service, in: store)
+            } else if exits {
+                guard service.isRunningOnce(on: node, in: store),
+                    !options.accepted.accepts(.job, service: service.name, node: name)
+                else { continue }
+                jobs.append(service.name)
+                protectsRun = true
+            } else if let loss = service.loss(draining: [node], in: store), accepts(loss) {
+                if loss.kind != .release { bound.append(service.name) }
+            } else if service.workingTasks(in: store).contains(where: { $0.nodeID == node }) {
+                addMove(of: service, in: store)
             }
         }
+    }
+
+    private mutating func addMove(of service: Service, in store: Store) {
+        var move = TaskMove(
+            .drain,
+            of: service,
+            from: node,
+            parallelism: options.parallelism,
+            in: store
+        )
+        move.triesWithoutRoom = options.isStrict
+        moves.append(move)
     }
 }
 
 extension SafeDrain {
     /// Returns the dry run of a drain, which ends at the first risk that is not accepted.
-    package static func dryRun(
-        of node: NodeID,
-        parallelism: UInt64,
-        accepting risks: [RiskKind],
-        besides accepted: [RiskAcceptance] = [],
-        stopsBoundServices: Bool = false
-    ) -> OperationDryRun<SafeDrain> {
-        var options = Options(parallelism: parallelism)
-        options.accepted = risks.map { RiskAcceptance($0) } + accepted
-        options.asksUser = risks != RiskKind.allCases
-        options.stopsBoundServices = stopsBoundServices
-        return OperationDryRun(accepted: options.accepted) { [options] store in
+    package static func dryRun(of node: NodeID, _ options: Options) -> OperationDryRun<SafeDrain> {
+        OperationDryRun(accepted: options.accepted) { store in
             store.node(node).map { SafeDrain($0, options, in: store) }
         }
     }

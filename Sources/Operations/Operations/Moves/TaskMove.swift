@@ -46,6 +46,8 @@ package struct TaskMove: Sendable {
     package internal(set) var state = State.waiting
     package private(set) var allowsOverlap: Bool
     package private(set) var waitsForUpdate = false
+    /// Whether a replacement that can start first is tried, although no node seems to have room.
+    var triesWithoutRoom = true
     /// Whether Swarm has also replaced tasks on other nodes.
     package private(set) var replacedOtherTasks = false
     /// The tasks that are still on the node.
@@ -137,7 +139,7 @@ package struct TaskMove: Sendable {
         var unpinned = service
         unpinned.spec = service.userSpec
         let room = TaskFit(unpinned, in: store).room(for: 1, excluding: [node])
-        if !allowsOverlap, let limit = room.limit {
+        if !allowsOverlap || !triesWithoutRoom, let limit = room.limit {
             state = .blocked(.noRoom(limit, port: room.port))
             return nil
         }

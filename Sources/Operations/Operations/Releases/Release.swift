@@ -70,6 +70,8 @@ package struct Release: HistoryEntry, Hashable, Codable, Sendable {
     package var restores: Int?
     /// Set if Swarm or skep returned to this release after a failure, without being asked to.
     package internal(set) var isAutomatic: Bool?
+    /// Set if the service was stopped before the update to this release had finished.
+    var isInterrupted: Bool?
     /// The labels, replica count and update settings that the release began with, if skep saw them.
     var initialSettings: ServiceSettings?
     /// The time at which the release began.

@@ -17,6 +17,8 @@ package struct ReleaseHistory: Sendable {
     let currentHealth: ReleaseHealth
     /// Whether the current release has yet to replace all tasks, or to be promoted.
     package let isUnfinished: Bool
+    /// Whether the update to the current release is running, paused or stopped, and has not succeeded.
+    private(set) var isOpen = false
     private let isMeantToExit: Bool
     /// Whether the current release has had no replicas so far.
     private let hasNeverRun: Bool
@@ -66,6 +68,19 @@ package struct ReleaseHistory: Sendable {
         let restored = Self.restoredBySwarm(current, after: earlier[...])
         current.restores = current.restores ?? restored
         if restored != nil || service.isRolledBackBySwarm { current.isAutomatic = true }
+        isOpen =
+            !workload.exits && current.restores == nil && current.outcome != .succeeded
+            && hasOpenUpdate(service)
+    }
+
+    private func hasOpenUpdate(_ service: Service) -> Bool {
+        if service.spec.isPausedByOperator { return true }
+        if service.spec.mode.replicas == 0 { return current.isInterrupted == true }
+        // A restart or a move is an update too, but keeps the release.
+        let isNew =
+            isUnfinished
+            || service.previousSpec?.withoutMarker.isSameRelease(as: current.spec) == false
+        return isNew && [.updating, .paused].contains(service.updateStatus?.state)
     }
 
     /// Recognizes an automatic rollback after the next update has cleared the service's status.
@@ -92,7 +107,7 @@ package struct ReleaseHistory: Sendable {
 
     /// The release to return to if a rollout that starts now is aborted.
     var stable: Release {
-        let isUnproven = (isUnfinished || hasNeverRun) && current.restores == nil
+        let isUnproven = (isUnfinished || hasNeverRun || isOpen) && current.restores == nil
         guard current.outcome == .failed || isUnproven else { return current }
         return previousGood ?? current
     }
@@ -202,6 +217,9 @@ package struct ReleaseHistory: Sendable {
         in store: Store,
         now: Moment
     ) -> ReleaseOutcome {
+        if current.isInterrupted == true, service.spec.mode.replicas == 0 {
+            return current.outcome == .failed ? .failed : .incomplete
+        }
         let health = currentHealth
         let isAlone = !isUnfinished
         let isRollingOut =

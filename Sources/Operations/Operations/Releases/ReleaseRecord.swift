@@ -97,6 +97,7 @@ package struct ReleaseRecord: Codable, Sendable {
             )
         } else {
             releases[releases.count - 1].spec.mode = spec.mode
+            releases[releases.count - 1].noteReplicas(marked.mode.replicas, isOpen: history.isOpen)
             if service.spec.canary != nil, marked.canary == nil {
                 releases[releases.count - 1].canary = nil
             }
@@ -232,5 +233,17 @@ extension Service {
     package func latestAuthor(in store: Store) -> String? {
         guard let next = ReleaseRecord(of: id, in: store)?.next else { return nil }
         return next.spec.isSameRelease(as: userSpec) ? next.author : nil
+    }
+}
+
+extension Release {
+    /// A stop removes the tasks and the update status, which show that the release is unfinished.
+    fileprivate mutating func noteReplicas(_ replicas: UInt64?, isOpen: Bool) {
+        if replicas == 0, isOpen {
+            isInterrupted = true
+            if outcome != .failed { outcome = .incomplete }
+        } else if replicas != 0, isInterrupted == true {
+            (isInterrupted, outcome) = (nil, .inProgress)
+        }
     }
 }

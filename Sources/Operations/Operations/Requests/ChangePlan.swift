@@ -16,6 +16,9 @@ package struct AdmittedCommand: Hashable, Sendable {
     /// Explains the pin that the command adds.
     package fileprivate(set) var newPin: LocalizedText?
 
+    /// Whether the user has typed the command, as after `:docker`.
+    package fileprivate(set) var isVerbatim = false
+
     /// The writes for a forecast, which can write each version of a service only once.
     package var simulatedWrites: [ClusterCommand] {
         preparations.uniqued().filter { $0.service == nil || $0.service != command.service } + [
@@ -121,6 +124,7 @@ package struct ChangePlan: Sendable {
                 isAutomatic: draft.isAutomatic
             )
             if decision.isPinNew { step.newPin = decision.pin }
+            step.isVerbatim = admission.requester.isVerbatim
             steps.append(step)
             if let effect = decision.effect { effects.append(effect) }
             let gainsPin =

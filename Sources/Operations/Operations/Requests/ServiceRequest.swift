@@ -159,7 +159,8 @@ extension ChangeDraft {
         }
         if UpdatePause.isPaused(service), !spec.isSameRelease(as: service.spec) {
             warn("This release replaces the paused update, and reaches every task.")
-        } else if let warning = ServiceRequest.updateWarning(for: service) {
+        } else if spec.mode.replicas != 0, let warning = ServiceRequest.updateWarning(for: service)
+        {
             warn(warning)
         }
         if let name = service.stack, spec.labels[StackLabel.namespace] != name {

@@ -34,7 +34,7 @@ struct ServiceChange: Hashable, Sendable {
         let stable = history.stable
         if isRelease { release = history.current.number + 1 }
 
-        if let approved = service.approvedRelease(in: store, now: now) {
+        if service.spec.canary != nil, let approved = service.approvedRelease(in: store, now: now) {
             lastGood = approved.spec
         } else if stable.number != history.current.number {
             lastGood = history.spec(restoring: stable)

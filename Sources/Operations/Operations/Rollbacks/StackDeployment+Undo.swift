@@ -94,7 +94,7 @@ extension StackDeployment {
     ) {
         let covered = Set(undo.scope.baselines.map(\.name) + undo.sent.keys).subtracting(kept)
         let services = snapshot.store.services.filter {
-            isStaged ? covered.contains($0.name) : $0.stack == stack
+            isStaged ? covered.contains($0.name) : undo.covers($0.name)
         }
         let watches = services.map { service in
             let sent = undo.sent[service.name]?.spec

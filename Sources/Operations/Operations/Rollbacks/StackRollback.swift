@@ -41,7 +41,7 @@ package struct StackRollback: Hashable, Sendable {
         }
     }
 
-    var takesLock: Bool {
+    package var takesLock: Bool {
         if case .beforeUnfinished = destination { true } else { false }
     }
 

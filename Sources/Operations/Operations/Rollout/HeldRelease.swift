@@ -35,7 +35,8 @@ struct HeldRelease {
         let name = service.name
         if effect.startsService {
             let history = ReleaseHistory(of: service, in: store, now: effect.now)
-            guard isHeld || history.current.outcome == .failed, history.previousGood != nil,
+            guard isHeld || history.isOpen || history.current.outcome == .failed,
+                history.previousGood != nil,
                 spec.withoutMarker.isSameRelease(as: service.userSpec)
             else { return [] }
             return [
@@ -46,12 +47,13 @@ struct HeldRelease {
             ]
         }
         if effect.stopsService {
-            let text: LocalizedText =
-                "The update of \(name) is unfinished, so a start would give its release to every task."
-            // A user who stops a stack expects it to start again as it was, which a scale does not promise.
-            let remedy: LocalizedText? =
-                spec.stoppedCount == nil ? nil : "Finish the update or roll it back first."
-            return isHeld ? [Hazard(.release, text, unless: remedy)] : []
+            guard let good = service.approvedRelease(in: store, now: effect.now) else { return [] }
+            return [
+                Hazard(
+                    .release,
+                    "The update of \(name) is unfinished, so skep will start it with release \(good.release.number)."
+                )
+            ]
         }
         return [isSpread ? spread : carried].compactMap(\.self)
     }
@@ -87,7 +89,7 @@ struct HeldRelease {
                 unless: remedy
             )
         }
-        if let canaryRisk { return Hazard(.release, canaryRisk, unless: remedy) }
+        if let share { return share }
         // A scale-down can make the room that the release waits for, so it needs no warning.
         guard verdict == .waiting, effect.addedSlots >= 0 else { return nil }
         return Hazard(
@@ -96,10 +98,10 @@ struct HeldRelease {
         )
     }
 
-    /// A new release that keeps what the unfinished one has changed may be its fix, unless it only
-    /// replaces secrets or configs.
+    /// A new release that keeps what the unfinished one has changed, which may be its fix if it
+    /// changes one of the same fields.
     private var carried: Hazard? {
-        let current = service.userSpec
+        let (current, desired) = (service.userSpec, spec.withoutMarker)
         var before = current
         before.task = old[0].spec.value
         before.task.placement = current.task.placement
@@ -109,21 +111,18 @@ struct HeldRelease {
                 \.field
             )
         }
-        let changed = fields(current, spec.withoutMarker)
-        let kept = fields(before, current).filter { !changed.contains($0) }
-        var rotated = current
-        rotated.task.container.secrets = spec.task.container.secrets
-        rotated.task.container.configs = spec.task.container.configs
-        let isRotation = rotated.isSameRelease(as: spec.withoutMarker)
-        guard !kept.isEmpty, !spec.withoutMarker.isSameRelease(as: current),
-            isRotation || !changed.contains("image"),
-            isHeld || verdict == .failing
+        let (unfinished, changed) = (fields(before, current), fields(current, desired))
+        let kept = unfinished.filter { !changed.contains($0) }
+        guard !kept.isEmpty, !desired.isSameRelease(as: current), isHeld || verdict == .failing
         else { return nil }
+        let mayFix = kept.count < unfinished.count
+        if mayFix, changed.contains("image") { return nil }
+        // A further canary still leaves old tasks.
+        let needsConsent = !mayFix && (spec.canary == nil || verdict == .failing)
         return Hazard(
-
             .release,
             "The update of \(service.name) is unfinished, and this change gives its new \(Amount.list(kept, limit: 3)) to \(Amount.count(old.count, "working task")).",
-            unless: isRotation ? remedy : nil
+            unless: needsConsent ? remedy : nil
         )
     }
 
@@ -135,21 +134,45 @@ struct HeldRelease {
             : "First run skep rollout promote \(name) --full, or skep rollout abort \(name)."
     }
 
-    private var canaryRisk: LocalizedText? {
-        guard let canary = ServiceCanary(service, in: store), !canary.state.isAtLastStep else {
-            return nil
-        }
+    /// What the write does to the old tasks of a held release, of which at least one must remain.
+    private var share: Hazard? {
+        let name = service.name
+        let canary = ServiceCanary(service, in: store)
+        guard isHeld, canary?.state.isAtLastStep != true, service.spec.marker?.kind != .rollback,
+            service.updateStatus?.state.isRollback != true
+        else { return nil }
+        func refusal(_ text: LocalizedText) -> Hazard { Hazard(.release, text, unless: remedy) }
         var scaled = service.spec.withoutMarker
         scaled.mode = spec.withoutMarker.mode
-        guard scaled.isSameSpec(as: spec.withoutMarker), let replicas = spec.mode.replicas else {
-            return
-                "\(service.name) is in a canary release, and this change would give that release to more tasks."
+        if canary != nil, !scaled.isSameSpec(as: spec.withoutMarker) || service.isGlobal {
+            return refusal(
+                "\(name) is in a canary release, and this change would give that release to more tasks."
+            )
         }
+        guard service.spec.isPausedByOperator || canary != nil else {
+            if verdict == .waiting { return nil }
+            return refusal(
+                "The update of \(name) is paused after a failure, and this change would resume it."
+            )
+        }
+        let slots = ServiceSlots(of: service, in: store).desired
+        let total = spec.mode.replicas.map(Int.init(clamping:)) ?? slots
         // Swarm chooses the tasks to remove by their nodes, so it may remove only old ones.
-        let kept = min(old.count, Int(clamping: replicas) - canary.updated)
-        guard kept <= (spec.update ?? .standard).parallelism else { return nil }
-        return
-            "\(service.name) is in a canary release, and this change can leave no task of the old release."
+        let removed = max(0, slots - total)
+        let left = old.count - removed - Int(clamping: (spec.update ?? .standard).parallelism)
+        guard left > 0 else {
+            return refusal(
+                canary == nil
+                    ? "The update of \(name) is paused, and this change can leave no task of the old release."
+                    : "\(name) is in a canary release, and this change can leave no task of the old release."
+            )
+        }
+        return effect.addedSlots == 0
+            ? nil
+            : Hazard(
+                .release,
+                "\(name): up to \(total - left) of \(total) tasks then run the unfinished release."
+            )
     }
 }
 
@@ -182,7 +205,7 @@ extension Service {
 }
 
 extension Store {
-    fileprivate func workingOutdatedTasks(of service: Service) -> [SwarmTask] {
+    func workingOutdatedTasks(of service: Service) -> [SwarmTask] {
         var dirtiness = TaskDirtiness(service: service, rules: rules)
         return tasks(of: service.id).filter { task in
             task.isServing && dirtiness.isDirty(task, on: task.nodeID.flatMap { node($0) })

@@ -1,5 +1,7 @@
 package import Basics
 package import ClusterSession
+package import SwarmModel
+package import SwarmStore
 
 /// A rollout that a front end follows until it has an outcome.
 package protocol RolloutFollowing: ClusterOperation {
@@ -62,5 +64,20 @@ extension RolloutWatch: RolloutFollowing {
     /// Other updates continue.
     package mutating func fail(_ reason: String) {
         for canary in canaries.canaries { canaries.abort(canary, because: reason) }
+    }
+}
+
+extension ServiceSpec {
+    /// What skep must stay for after it has sent this spec, or `nil` if Swarm does the rest.
+    package func reasonToStay(in store: Store, now: Moment) -> String? {
+        let stored = store.service(named: name)
+        if marker?.kind == .supervise { return "to roll back \(name) if its update fails" }
+        if marker?.kind == .rollback { return "to restore the update config of \(name)" }
+        if canary != nil, canary != stored?.spec.canary {
+            return "until the canary of \(name) has reached its step"
+        }
+        var service = stored ?? Service(planned: self)
+        (service.previousSpec, service.spec) = (stored?.spec, self)
+        return service.needsFollowing(in: store, now: now) ? "to keep \(name) with its data" : nil
     }
 }

@@ -7,17 +7,24 @@ import SwarmStore
 package struct RolloutWatch: Sendable {
     package enum Outcome: String, Hashable, Sendable {
         case done, failed, superseded
-        /// The canaries have reached their step. See ``stopsAtCanaryStep``.
+        /// The canaries have reached a step at which the watch ends.
         case canary
+    }
+
+    package enum CanaryStop: Sendable {
+        /// The watch waits for each promotion.
+        case never
+        /// The watch ends at a step that needs an operator, or gates that it does not have.
+        case atManualStep
+        case atNextStep
     }
 
     package private(set) var services: [ServiceWatch]
 
-    /// Whether the watch ends when the canaries have reached their current step.
-    package var stopsAtCanaryStep = false
-
-    /// Whether a crash loop or a task without a node ends the watch, although Swarm keeps trying.
-    package var endsWhenStuck = false
+    package var canaryStop = CanaryStop.never
+    /// Whether the watch fails after ``ProgressClock/timeout`` without progress.
+    package var endsWhenIdle = true
+    package private(set) var hasTimedOut = false
     package var events: [RolloutEvent] = []
     /// Why the wait ended without an outcome.
     ///
@@ -25,6 +32,8 @@ package struct RolloutWatch: Sendable {
     package private(set) var stopReason: StopReason?
 
     private var supervisor = RolloutSupervisor()
+    private var limits = WaitLimits()
+    private var wereChangesOver = false
 
     package var canaries: CanarySupervisor {
         get { supervisor.canaries }
@@ -45,12 +54,14 @@ package struct RolloutWatch: Sendable {
         let store = snapshot.store
         for watch in services {
             guard let service = store.service(watch.id) else { continue }
-            // A scale has no gates, and must end before the canary does.
-            if !watch.isScale || service.spec.canary == nil { supervisor.add(service) }
+            if watch.role == .changed, !watch.ignoresCanary || service.spec.canary == nil {
+                supervisor.add(service)
+            }
         }
         let commands = supervisor.step(snapshot)
         for index in services.indices {
-            guard let service = store.service(services[index].id) else { continue }
+            guard let service = store.service(services[index].id), services[index].role == .changed
+            else { continue }
             if canaries.hasUncheckedRelease(service.id) {
                 services[index].requireCanary(of: service)
             }
@@ -117,41 +128,69 @@ package struct RolloutWatch: Sendable {
         for canary in Canary.all(of: current, in: snapshot.store, now: snapshot.now) {
             for member in canary.members { canaries[member.service.id] = canary }
         }
-        let events = services.indices.flatMap {
-            services[$0].look(at: snapshot, canary: canaries[services[$0].id])
+        var events: [RolloutEvent] = []
+        for index in services.indices where services[index].role == .changed {
+            events += services[index].look(at: snapshot, canary: canaries[services[index].id])
         }
-        if endsWhenStuck { failStuckServices(in: snapshot) }
+        for index in services.indices where services[index].role != .changed {
+            // An unchanged service is judged at the end, because the change can break or repair it.
+            if !wereChangesOver { services[index].reopen() }
+            let seen = services[index].look(at: snapshot, canary: canaries[services[index].id])
+            if wereChangesOver { events += seen }
+        }
+        wereChangesOver = services.allSatisfy { $0.role != .changed || $0.state.isOver }
+        giveUpOnStuckServices(in: snapshot)
         return events
     }
 
-    private mutating func failStuckServices(in snapshot: ClusterSnapshot) {
-        let store = snapshot.store
-        for (index, watch) in services.enumerated()
-        where !watch.state.isOver && !watch.isRollingBack {
-            guard let service = store.service(watch.id),
-                RolloutSupervisor.action(for: service, in: store, now: snapshot.now) == nil
-            else { continue }
-            let unplaced = store.tasks(of: service.id).first { task in
-                task.isDesired && task.isRefused
-                    && snapshot.now - task.meta.createdAt > StuckTask.limit
-            }
-            guard let reason = watch.crashLoop(in: store) ?? unplaced?.status.error else {
-                continue
-            }
-            services[index].fail(reason)
-            supervisor.ignore(service.id)
+    /// The services that decide the outcome now.
+    private var judged: [ServiceWatch] { services.filter(isJudged) }
+
+    private func isJudged(_ watch: ServiceWatch) -> Bool {
+        watch.role == .changed || wereChangesOver
+    }
+
+    private mutating func giveUpOnStuckServices(in snapshot: ClusterSnapshot) {
+        let (store, now) = (snapshot.store, snapshot.now)
+        let open = services.indices.filter { isJudged(services[$0]) && !services[$0].state.isOver }
+        limits.observe(open.map { services[$0] }, canaries: canaries.canaries, in: store, now: now)
+        if endsWhenIdle, !open.isEmpty, limits.idleTime(at: now) >= ProgressClock.timeout {
+            hasTimedOut = true
         }
+        for index in open {
+            let watch = services[index]
+            var reason = limits.reasonToGiveUp(on: watch, in: store, now: now)
+            if hasTimedOut {
+                reason = "\(StopReason.stalled(ProgressClock.timeout)): \(watch.state.message)"
+            } else if canaryStop != .never, watch.isPaused, !watch.isCanary, !watch.ignoresCanary,
+                watch.occasion == .presence
+            {
+                reason =
+                    "its update is paused. To continue it, run skep rollout resume \(watch.name)"
+            }
+            guard let reason else { continue }
+            services[index].fail(reason)
+            supervisor.ignore(watch.id)
+        }
+    }
+
+    private var isAtCanaryStop: Bool {
+        guard canaryStop != .never, canaries.isHolding else { return false }
+        if canaryStop == .atManualStep, !canaries.needsOperator { return false }
+        if services.contains(where: \.isRollingBack) { return false }
+        return judged.contains(where: \.hasFailed)
+            || judged.allSatisfy { $0.isCanary || $0.state.isOver }
     }
 
     /// The result, or `nil` while the rollout is in progress.
     ///
     /// A single failed service fails the whole rollout.
     package var outcome: Outcome? {
-        if stopsAtCanaryStep, canaries.isHolding, !services.contains(where: \.isRollingBack) {
-            return services.contains(where: \.hasFailed) ? .failed : .canary
-        }
+        if hasTimedOut { return .failed }
+        let services = judged
+        if isAtCanaryStop { return services.contains(where: \.hasFailed) ? .failed : .canary }
         guard supervisor.isOver else { return nil }
-        var isDone = true
+        var isDone = services.count == self.services.count
         for service in services {
             switch service.state {
             case .failed: return .failed
@@ -165,18 +204,17 @@ package struct RolloutWatch: Sendable {
         return isDone ? .done : nil
     }
 
-    /// Why a deployment or its rollback must stop waiting, which includes a crash loop.
-    func failureReason(in store: Store) -> String? {
-        if outcome == .failed || outcome == .superseded {
-            let stopped = services.first { $0.state.isOver && $0.state != .done }
-            return stopped.map { "\($0.name): \($0.state.message)" }
-        }
-        return services.compactMap { $0.crashLoop(in: store) }.first
+    /// Why the watch has ended without success, if it has.
+    var failureReason: String? {
+        guard outcome == .failed || outcome == .superseded else { return nil }
+        let stopped = judged.filter { $0.state.isOver && $0.state != .done }
+        let first = stopped.first { $0.role == .changed } ?? stopped.first
+        return first.map { "\($0.name): \($0.state.message)" }
     }
 
     /// A one-line progress summary of the unfinished services.
     package var status: String {
-        let open = services.filter { $0.state != .done }
+        let open = judged.filter { $0.state != .done }
         if open.isEmpty { return "done" }
         let parts = open.prefix(4).map { service in
             switch service.state {
@@ -186,34 +224,12 @@ package struct RolloutWatch: Sendable {
             }
         }
         let rest = open.count > parts.count ? ", and \(open.count - parts.count) more" : ""
-        let done = services.count - open.count
+        let done = judged.count - open.count
         return parts.joined(separator: ", ") + rest + (done > 0 ? "; \(done) done" : "")
     }
 }
 
 extension ServiceWatch {
-    /// Describes a slot that keeps failing, and that Swarm would restart forever.
-    fileprivate func crashLoop(in store: Store) -> String? {
-        guard !state.isOver, !isRollingBack, let last = failures.last,
-            let service = store.service(id),
-            (service.spec.task.restart?.maxAttempts ?? 0) == 0
-        else { return nil }
-        let seen = failures.filter { $0.location == last.location }.map(\.task)
-        guard seen.count >= SlotStatus.crashLoop,
-            let slot = SlotStatus.all(of: service, in: store, now: store.now).first(where: {
-                $0.failures.contains { $0.id == last.task }
-            })
-        else { return nil }
-        // A short task history has deleted some of the failures that the watch has seen.
-        let present = seen.count { id in
-            store.task(id) == nil || slot.failures.contains { $0.id == id }
-        }
-        guard present >= SlotStatus.crashLoop, slot.state != .steady, slot.state != .finished else {
-            return nil
-        }
-        return "a task keeps failing: \(last.message)"
-    }
-
     /// The name and replica count, such as `web 3/5`.
     fileprivate var tally: String { "\(name) \(up)/\(desired)" }
 }

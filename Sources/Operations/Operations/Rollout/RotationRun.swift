@@ -168,7 +168,6 @@ package struct RotationRun: RolloutFollowing {
 
     private mutating func follow(_ service: Service, now: Moment) {
         watch = RolloutWatch([ServiceWatch(service, after: .change, now: now, describedBy: text)])
-        watch.endsWhenStuck = true
     }
 
     package mutating func look(at snapshot: ClusterSnapshot) -> [RolloutEvent] {
@@ -180,7 +179,7 @@ package struct RotationRun: RolloutFollowing {
         case .watchingRollback:
             _ = watch.look(at: snapshot)
             if watch.outcome == .done { fail("it was rolled back") }
-            if let reason = watch.failureReason(in: snapshot.store) {
+            if let reason = watch.failureReason {
                 fail("the rollback failed too: \(reason)")
             }
             return []
@@ -200,7 +199,7 @@ package struct RotationRun: RolloutFollowing {
             return
         }
         failed = watch.services
-        fail(watch.failureReason(in: store) ?? "an update failed")
+        fail(watch.failureReason ?? "an update failed")
         guard outcome == .failed, let before, let service = store.service(before.id),
             rotation.oldNames(in: service.userSpec).isEmpty
         else { return }

@@ -1,5 +1,6 @@
 package import Basics
 package import ClusterSession
+import Scheduling
 package import SwarmModel
 import SwarmStore
 
@@ -59,6 +60,15 @@ package struct ServiceWatch: Sendable {
         case rollback
     }
 
+    /// What the service has to do with the command that waits.
+    package enum Role: Sendable {
+        case changed
+        /// The command has not changed the service, which only has to run at the end.
+        case unchanged
+        /// As `unchanged`, but a later wave also needs its update or its run to have ended.
+        case dependency
+    }
+
     /// How long after a change the manager's own writes may still advance the service's `UpdatedAt`
     /// time.
     private static let lateness = Duration.seconds(5)
@@ -80,6 +90,13 @@ package struct ServiceWatch: Sendable {
     package private(set) var onlyWaitsForCanary = false
     /// Whether a global service that matches no node counts as done.
     package var allowsNoEligibleNode = false
+    package var role = Role.changed
+    /// Whether only the tasks that have room must run, as after a change of a node.
+    private var needsOnlyPlacedTasks = false
+    /// Whether the service had no tasks before.
+    let isNew: Bool
+    private(set) var lastFailureAt = Moment.zero
+    private(set) var isRunningJob = false
 
     private let text: (any RolloutDescribing)?
     /// The reason that skep rolled the update back, or `nil` if it has not.
@@ -100,7 +117,9 @@ package struct ServiceWatch: Sendable {
     /// The time uses the managers' clock, like task timestamps.
     private let beganAt: Moment
     private let changedAt: Moment
-    private let isCanary: Bool
+    let isCanary: Bool
+    /// Whether the change has kept an operator's pause.
+    private let staysPaused: Bool
     private var hasLooked = false
     /// Whether another client replaced the requested spec before the watch began.
     private var isReplaced = false
@@ -132,6 +151,8 @@ package struct ServiceWatch: Sendable {
         self.replicas = replicas
         self.occasion = occasion
         isCanary = service.spec.canary != nil
+        staysPaused = occasion == .change && !isCanary && service.spec.isPausedByOperator
+        isNew = service.previousSpec.map { $0.mode.replicas == 0 } ?? (service.updateStatus == nil)
         changedAt = min(service.meta.updatedAt, now)
         let change = service.meta.updatedAt + (.zero - Self.lateness)
         beganAt =
@@ -165,6 +186,8 @@ package struct ServiceWatch: Sendable {
 
     package var hasFailed: Bool { if case .failed = state { true } else { false } }
     var isScale: Bool { replicas != nil }
+    /// Whether the command only needs tasks to run, so that it leaves a canary alone.
+    var ignoresCanary: Bool { isScale || needsOnlyPlacedTasks || role != .changed }
     var isRollingBack: Bool { if case .rollingBack = state { true } else { false } }
 
     /// Processes a new snapshot, in which the service may be part of a canary.
@@ -190,7 +213,10 @@ package struct ServiceWatch: Sendable {
             }
             let diagnosis = ServiceDiagnosis(of: service, in: snapshot)
             exits = diagnosis.workload.exits
+            isRunningJob = diagnosis.tasks == .jobRunning
+            let known = failures.count
             events = record(snapshot.store, slots)
+            if failures.count > known { lastFailureAt = snapshot.now }
             // Do not report events that happened before the wait began.
             if isFirst, occasion != .change { events = [] }
             up = slots.up + slots.complete
@@ -217,8 +243,11 @@ package struct ServiceWatch: Sendable {
             ? cause(ServiceDiagnosis(of: service, in: snapshot)) : failures.last?.message
         rollbackReason = given ?? reason ?? "its new tasks failed"
         // The next snapshot reports the rollback, even if the failure had ended the wait.
-        state = .turning(up: up, desired: desired, obstacle: nil)
+        reopen()
     }
+
+    /// Makes the next snapshot judge the service again.
+    mutating func reopen() { state = .turning(up: up, desired: desired, obstacle: nil) }
 
     /// Ends the wait with a failure that the cluster does not show.
     mutating func fail(_ reason: String) { state = .failed(reason) }
@@ -292,6 +321,7 @@ extension ServiceWatch {
         let status = status(of: service)
         isPaused = service.spec.isPausedByOperator
         onlyWaitsForCanary = false
+        if needsOnlyPlacedTasks { return placement(of: service, diagnosis, in: snapshot) }
         if isCanary, rollbackReason == nil, !service.userSpec.task.equals(userTask),
             service.spec.marker?.kind == .rollback || status?.state.isRollback == true
         {
@@ -319,7 +349,7 @@ extension ServiceWatch {
         switch diagnosis.verdict {
         case .failed(.noEligibleNode) where allowsNoEligibleNode: return .done
         case .failed(let failure): return .failed(text?.message(failure, of: diagnosis) ?? "")
-        case .pending where isScaled(diagnosis, in: snapshot): return .done
+        case .pending where runsWell(diagnosis, in: snapshot): return .done
         case .pending:
             let obstacle = text?.obstacle(of: diagnosis)
             let step = obstacle == nil ? text?.step(of: diagnosis, in: canary) : nil
@@ -350,9 +380,34 @@ extension ServiceWatch {
         return desired == 0 ? .turning(up: up, desired: desired, obstacle: nil) : .settling
     }
 
-    /// Whether a scale is complete during a canary or a pause, which only the user may end.
-    private func isScaled(_ diagnosis: ServiceDiagnosis, in snapshot: ClusterSnapshot) -> Bool {
-        guard isScale, [.canary, .pausedByOperator].contains(diagnosis.update),
+    private func placement(
+        of service: Service,
+        _ diagnosis: ServiceDiagnosis,
+        in snapshot: ClusterSnapshot
+    ) -> State {
+        let slots = SlotStatus.all(of: service, in: snapshot.store, now: snapshot.now)
+        if let failure = failures.last, slots.contains(where: { $0.state == .stopped }) {
+            return .failed(failure.message)
+        }
+        // A task keeps the scheduler's last error for a moment after a node has become available.
+        let isFull =
+            service.isGlobal || TaskFit(service, in: snapshot.store).room(for: 1).limit != nil
+        let isStarting = slots.contains {
+            [.starting, .crashing].contains($0.state) || $0.state == .waiting && !isFull
+        }
+        guard isStarting || service.isGlobal && slots.count < desired else { return .done }
+        return .turning(up: up, desired: desired, obstacle: text?.obstacle(of: diagnosis))
+    }
+
+    /// Whether the tasks are all that the command needs, although an update or a run continues.
+    private func runsWell(_ diagnosis: ServiceDiagnosis, in snapshot: ClusterSnapshot) -> Bool {
+        if role == .unchanged, isRunningJob { return true }
+        if role == .unchanged, diagnosis.update != nil, diagnosis.taskHealth <= .converging {
+            return true
+        }
+        // Only the user may end a canary or a pause.
+        guard ignoresCanary || staysPaused,
+            [.canary, .pausedByOperator].contains(diagnosis.update),
             [.running, .scaledToZero].contains(diagnosis.tasks)
         else { return false }
         let readiness = Readiness(
@@ -432,5 +487,34 @@ extension WallTime {
     /// The time truncated to whole seconds, for display.
     package var toTheSecond: WallTime {
         WallTime(nanoseconds: nanoseconds - nanoseconds % 1_000_000_000)
+    }
+}
+
+extension RolloutWatch {
+    /// Watches the tasks that a change of a node starts, except those of services that already crash.
+    package init(
+        placing services: [Service],
+        in snapshot: ClusterSnapshot,
+        describedBy text: (any RolloutDescribing)? = nil
+    ) {
+        let (store, now) = (snapshot.store, snapshot.now)
+        let healthy = services.filter { service in
+            !Workload(of: service, in: store, now: now).exits
+                && !SlotStatus.all(of: service, in: store, now: now).contains {
+                    $0.state == .crashing
+                }
+        }
+        self.init(healthy.map { ServiceWatch(placing: $0, now: now, describedBy: text) })
+    }
+}
+
+extension ServiceWatch {
+    fileprivate init(
+        placing service: Service,
+        now: Moment,
+        describedBy text: (any RolloutDescribing)?
+    ) {
+        self.init(service, after: .presence, now: now, describedBy: text)
+        needsOnlyPlacedTasks = true
     }
 }

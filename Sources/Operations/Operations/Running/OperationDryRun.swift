@@ -51,6 +51,31 @@ package struct OperationDryRun<Operation: ClusterOperation>: ForecastScript {
     package var obstacles: [Obstacle] { runner?.obstacles ?? rejections }
 }
 
+/// Runs several dry runs on the same copy.
+package struct JointDryRun: ForecastScript {
+    private var scripts: [any ForecastScript]
+    /// The script of each command without a response.
+    private var senders: [Int] = []
+
+    package init(_ scripts: [any ForecastScript]) { self.scripts = scripts }
+
+    package mutating func next(_ store: Store, now: Moment) -> [ClusterCommand] {
+        scripts.indices.flatMap { index in
+            let commands = scripts[index].isFinished ? [] : scripts[index].next(store, now: now)
+            senders += commands.map { _ in index }
+            return commands
+        }
+    }
+
+    package mutating func receive(_ result: Result<CommandOutcome, EngineError>, now: Moment) {
+        if !senders.isEmpty { scripts[senders.removeFirst()].receive(result, now: now) }
+    }
+
+    package var isFinished: Bool { scripts.allSatisfy(\.isFinished) }
+    package var pause: Duration? { scripts.compactMap(\.pause).min() }
+    package var obstacles: [Obstacle] { scripts.flatMap(\.obstacles) }
+}
+
 extension ClusterSnapshot {
     /// Wraps a store that belongs to no session.
     package init(of store: Store, now: Moment) {

@@ -39,11 +39,9 @@ extension Service {
         return updating(to: spec.pinned(by: pin))
     }
 
-    /// Whether a command that does not wait must stay, to finish a start or to pin the service once it runs.
-    package func needsFollowing(in store: Store, now: Moment) -> Bool {
-        if isPartlyStarted || spec.needsSupervision && previousSpec?.stoppedCount != nil {
-            return true
-        }
+    /// Whether skep must stay, to finish a start or to pin the service once it runs.
+    func needsFollowing(in store: Store, now: Moment) -> Bool {
+        if isPartlyStarted { return true }
         let replicasBefore = previousSpec?.mode.replicas ?? 0
         guard spec.mode.replicas != 0, replicasBefore == 0,
             isUnpinned(in: store, now: now), !Workload(of: self, in: store, now: now).exits

@@ -9,7 +9,12 @@ extension StackSteps {
     ///
     /// - Returns: A note if the service is kept, or if the update can harm a run.
     func protectRuns(of stored: Service, in spec: inout ServiceSpec) -> String? {
-        guard let runs = OneShotRuns(of: stored, in: store, now: now) else { return nil }
+        let awaits =
+            !spec.isSameSpec(as: stored.userSpec)
+            && request.waitsForRun(of: stored, before: spec, in: store)
+        let waiting =
+            awaits ? "\(spec.name): this deployment waits for a run that is in progress." : nil
+        guard let runs = OneShotRuns(of: stored, in: store, now: now) else { return waiting }
         let isSameRelease = spec.isSameRelease(as: stored.userSpec)
         // New credentials would repeat a finished run, unless the service is scaled down.
         if Workload(of: spec).kind == .scheduled, isSameRelease, spec.mode.replicas == 0,
@@ -19,7 +24,7 @@ extension StackSteps {
             return nil
         }
         if runs.isInProgress, !isSameRelease || spec.mode.replicas == 0 {
-            return "\(spec.name): this deployment stops a run that is in progress."
+            return waiting ?? "\(spec.name): this deployment stops a run that is in progress."
         }
         guard !isSameRelease, spec.mode.replicas != 0, spec.update?.failureAction == .rollback
         else { return nil }

@@ -71,7 +71,7 @@ extension StackSteps {
             return .notAdmitted(refusal)
         }
         do { _ = try request.waves() } catch { return error }
-        guard request.rollout.bake != nil || !request.rollout.gates.isEmpty,
+        guard request.rollout.needsCanary,
             !request.hasCanarySteps(in: store)
         else { return nil }
         return .invalid(

@@ -296,23 +296,24 @@ extension StackSteps {
     }
 
     /// Whether an unchanged service is updated only to refresh its registry credentials.
-    ///
-    /// That reruns a job (JOB-6) or a task that has exited (UPD-3), which is right only if its image
-    /// could not be pulled.
     private func sendsCredentials(to service: Service) -> Bool {
-        guard options.sendsRegistryAuth, !request.facts.images.values.contains(.unregistered) else {
-            return false
-        }
-        let tasks = store.tasks(of: service.id).filter {
-            $0.jobIteration == service.jobStatus?.iteration
-        }
-        guard Workload(of: service, in: store, now: now).exits, service.spec.mode.replicas != 0
-        else { return true }
-        return tasks.contains { $0.state == .rejected } && !tasks.contains { $0.state == .complete }
+        options.sendsRegistryAuth && !request.facts.images.values.contains(.unregistered)
+            && !service.isRerunByLogin(in: store, now: now)
     }
 }
 
 extension Service {
+    /// Whether new registry credentials would repeat a job (JOB-6) or a task that has exited (UPD-3).
+    ///
+    /// That is right only if its image could not be pulled.
+    func isRerunByLogin(in store: Store, now: Moment) -> Bool {
+        guard Workload(of: self, in: store, now: now).exits, spec.mode.replicas != 0 else {
+            return false
+        }
+        let tasks = store.tasks(of: id).filter { $0.jobIteration == jobStatus?.iteration }
+        return tasks.contains { $0.state == .complete } || !tasks.contains { $0.state == .rejected }
+    }
+
     /// Whether a failure has paused the update.
     ///
     /// Sending the same spec again resumes it.

@@ -31,7 +31,10 @@ extension ClusterSession {
         pause: ExitPause = { _ in (try? await Task.sleep(for: .milliseconds(250))) != nil }
     ) async throws(EngineError) -> CommandOutcome {
         let prepared = try await prepare(admitted, pause: pause)
-        let resolved = await withDigest(prepared, options)
+        var resolved = await withDigest(prepared, options)
+        if options.sendsRegistryAuth, await isRerunOnlyByLogin(resolved.command) {
+            resolved.options.sendsRegistryAuth = false
+        }
         let (command, options, warning) = await withLogin(resolved.command, resolved.options)
         var outcome = try await recordingReleases(
             around: command,
@@ -74,6 +77,16 @@ extension ClusterSession {
         var options = options
         options.resolvesImage = false
         return (.updateService(id, version: version, spec: spec), options)
+    }
+
+    /// Whether an update leaves a finished run alone only if it keeps the stored credentials.
+    private func isRerunOnlyByLogin(_ command: ClusterCommand) async -> Bool {
+        let snapshot = await snapshot()
+        guard let service = command.service.flatMap({ snapshot.store.service($0) }),
+            let spec = command.spec,
+            !spec.mode.isJob, service.userSpec.effect(of: spec.withoutMarker) != .replaced
+        else { return false }
+        return service.isRerunByLogin(in: snapshot.store, now: snapshot.now)
     }
 
     /// Gives a rollback the best registry credentials that skep may use.

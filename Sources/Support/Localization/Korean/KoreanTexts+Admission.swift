@@ -82,8 +82,6 @@ extension KoreanTexts {
             %1$@{은} start-first를 사용하지만 %3$@의 볼륨 %2$@ 옆에서 두 번째 태스크를 시작할 수 없습니다.
         Use stop-first, which keeps the data but stops each old task first.
             stop-first를 사용하세요. 데이터는 유지되지만 이전 태스크가 먼저 중지됩니다.
-        The update of %@ is unfinished, so a start would give its release to every task.
-            %@의 업데이트가 끝나지 않아, 다시 시작하면 모든 태스크가 그 릴리스를 받습니다.
         Finish the update or roll it back first.
             먼저 업데이트를 끝내거나 롤백하세요.
         %@: every task gets release %@, whose update has not finished.
@@ -188,5 +186,15 @@ extension KoreanTexts {
             서비스에서 제거된 제약 조건이 태스크에 남아 있어, 새 자격 증명으로 배포하면 아무 노드에서나 재시작됩니다
         Services with data that the next registry credentials restart
             다음 레지스트리 자격 증명으로 재시작되는, 데이터가 있는 서비스
+        The update of %@ is unfinished, so skep will start it with release %@.
+            %@의 업데이트가 끝나지 않아, skep은 다음에 릴리스 %@로 시작합니다.
+        %@ starts with release %@ (%@), because its last update did not finish. To start that one, add --accept release.
+            %@: 마지막 업데이트가 끝나지 않아 릴리스 %@(%@)로 시작합니다. 끝나지 않은 릴리스로 시작하려면 --accept release를 추가하세요.
+        The update of %@ is paused after a failure, and this change would resume it.
+            %@의 업데이트는 실패 후 일시 중지되었으며, 이 변경은 업데이트를 재개합니다.
+        The update of %@ is paused, and this change can leave no task of the old release.
+            %@의 업데이트는 일시 중지 상태이며, 이 변경 후에는 이전 릴리스의 태스크가 남지 않을 수 있습니다.
+        %@: up to %@ of %@ tasks then run the unfinished release.
+            %1$@: 변경 후 태스크 %3$@개 중 최대 %2$@개가 끝나지 않은 릴리스를 실행합니다.
         """#
 }

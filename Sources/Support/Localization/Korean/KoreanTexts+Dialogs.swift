@@ -72,8 +72,6 @@ extension KoreanTexts {
             … %@줄 더 있음, 자세히 보기 (^o)
         Typed text does not confirm a dialog. Press Tab to choose a button.
             입력한 글자로는 확인되지 않습니다. Tab으로 버튼을 고르세요.
-        %@ is selected, because %@ %@.
-            %@ 버튼을 선택했습니다. %@: %@.
         Tab: choose a button · Esc: cancel
             Tab: 버튼 선택 · Esc: 취소
         The next deployment of %@ reverts this, unless you edit its file.

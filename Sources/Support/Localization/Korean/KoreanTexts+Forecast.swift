@@ -326,12 +326,6 @@ extension KoreanTexts {
             사용 가능한 노드 중 %@ 조건을 만족하는 노드가 없습니다. 노드의 값: %@
         %@ will have no eligible node
             실행할 수 있는 노드 없음: %@
-        causes downtime and leaves data behind
-            서비스가 중단되고 데이터가 노드에 남습니다
-        causes downtime
-            서비스가 중단됩니다
-        can leave data behind
-            데이터가 노드에 남을 수 있습니다
         ✗ This change does not complete.
             ✗ 이 변경은 끝까지 진행되지 않습니다.
         ▲ This change breaks the quorum.

@@ -44,8 +44,6 @@ extension KoreanTexts {
             중단됨: 정의와 노드는 원래대로이고, 이동한 태스크는 그대로입니다
         the cluster moved to another point in time: start the operation again
             클러스터가 다른 시점으로 이동했습니다. 다시 시작하세요
-        a safe drain of %@ was interrupted: run :drain --safe %@ to resume
-            %@의 안전 드레인이 끝나지 않았습니다. 이어서 하려면 :drain --safe %@
         cannot move:
             이동 불가:
         the node no longer exists
@@ -138,5 +136,17 @@ extension KoreanTexts {
             %@{이} 끝난 뒤 다시 시도하세요
         its node is in use by operation %@; see skep operations
             작업 %@{이} 노드를 사용 중입니다. skep operations를 확인하세요
+        a safe drain of %@ was interrupted: run :drain %@ to resume
+            %@의 안전 드레인이 끝나지 않았습니다. 이어서 하려면 :drain %@
+        Drain now
+            즉시 드레인
+        Each replacement starts first if it can. The other tasks stop afterward.
+            가능하면 대체 태스크를 먼저 시작합니다. 나머지 태스크는 그 뒤에 중지합니다.
+        The drain waits for %@ to exit.
+            드레인은 %@{이} 끝날 때까지 기다립니다.
+        no other node runs a task of this global service
+            이 글로벌 서비스의 태스크를 실행하는 다른 노드가 없습니다
+        its update is unfinished, and no task of the old release would remain
+            업데이트가 끝나지 않았으며, 이전 릴리스의 태스크가 남지 않게 됩니다
         """#
 }
