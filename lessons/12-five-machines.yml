@@ -32,7 +32,7 @@ steps:
         개가 골고루 돌고 있습니다. 오늘 밤 `node5`의 운영체제를 갈아야 하니 컨테이너를 먼저 내보내야 합니다.
 
         `docker node update --availability drain 노드`가 노드를 비우고, 비운 채로 둡니다. `:nodes` 목록에서 `r`을
-        눌러도 똑같습니다.
+        눌러도 됩니다.
     goal:
       - node: node5
         availability: drain
@@ -98,13 +98,13 @@ steps:
     explanation:
       en: |
         `node5` is empty, and all ten replicas run on other nodes. Docker's drain stops tasks before their
-        replacements run, so fewer replicas are available for a moment. A safe drain (`:drain node5 --safe`) starts
+        replacements run, so fewer replicas are available for a moment. skep's drain (`r` or `:drain node5`) starts
         each replacement first.
 
         You can also drain a manager. Its tasks move, but it still counts toward the quorum.
       ko: |
         `node5`는 비었고, 레플리카 열 개는 모두 다른 노드에서 실행 중입니다. 도커의 드레인은 대체 태스크가 뜨기 전에
-        기존 태스크를 멈추므로 잠깐 레플리카가 줄어듭니다. 안전한 드레인(`:drain node5 --safe`)은 대체 태스크를 먼저
+        기존 태스크를 멈추므로 잠깐 레플리카가 줄어듭니다. skep의 드레인(`r` 또는 `:drain node5`)은 대체 태스크를 먼저
         시작합니다.
 
         매니저도 비울 수 있습니다. 태스크는 옮겨 가지만 쿼럼에는 계속 포함됩니다.

@@ -129,10 +129,10 @@ steps:
     explanation:
       en: |
         Each step ran without failures, so the next one began. After the last step, skep restores the service's own
-        update settings. In a script, use `skep deploy --steps 1,50%,100% --bake 10s --wait`.
+        update settings. In a script, use `skep deploy --steps 1,50%,100% --bake 10s`.
       ko: |
         각 단계가 실패 없이 끝나 다음 단계가 시작되었습니다. 마지막 단계가 끝나면 skep이 서비스의 원래 업데이트 설정을
-        복원합니다. 스크립트에서는 `skep deploy --steps 1,50%,100% --bake 10s --wait`를 사용하세요.
+        복원합니다. 스크립트에서는 `skep deploy --steps 1,50%,100% --bake 10s`를 사용하세요.
 
 question:
   text:
