@@ -60,7 +60,7 @@ struct ComparisonRun {
             return Commands(
                 target: stack,
                 console: "deploy --resolve-image=never \(accepted) stack.yml \(stack)",
-                shell: ["deploy", "--wait"] + file,
+                shell: ["deploy"] + file,
                 dryRun: ["plan"] + file
             )
         case .scale(let service):
@@ -68,7 +68,7 @@ struct ComparisonRun {
             return Commands(
                 target: name,
                 console: "scale \(name) \(service.replicas)",
-                shell: ["scale", "--wait", accepted, "\(name)=\(service.replicas)"]
+                shell: ["scale", accepted, "\(name)=\(service.replicas)"]
             )
         case .image(let service):
             let name = "\(stack)_\(service.name)"
@@ -78,9 +78,9 @@ struct ComparisonRun {
             return Commands(target: name, console: "update \(name)")
         case .rollback(let service):
             let name = "\(stack)_\(service.name)"
-            let shell = ["rollout", "undo", "--wait", name]
+            let shell = ["rollout", "undo", name]
             return Commands(target: name, console: "rollback \(name)", shell: shell)
-        case .drain(let index): return node(index, "drain", ["drain", "--wait"])
+        case .drain(let index): return node(index, "drain --now", ["drain", "--now"])
         case .safeDrain(let index):
             // The quorum risk is about shutting the node down afterward, which is not tested.
             return node(index, "safe-drain", ["drain", "--safe", "--accept", "quorum"])
@@ -198,12 +198,6 @@ struct ComparisonRun {
             }
         }
         try read()
-        // The dialog shows the forecast of the highlighted button.
-        if case .drain = action, console.picture.isLit("[ Safe drain ]") {
-            try console.type("<left>")
-            try console.see("docker node update --availability drain")
-            try read()
-        }
         let prediction = Prediction(dialog: lines)
         let button = lines.last?.firstMatch(of: #/\[ Cancel \]  \[ (.+?) \]/#)?.1
         if commands.shell == nil, !prediction.isRejected, let button {

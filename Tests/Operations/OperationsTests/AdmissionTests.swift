@@ -221,7 +221,11 @@ struct AdmissionTests {
         try cluster.follow(&drain)
         #expect(claims == ["drain/\(home.displayName) interrupted"])
         #expect(
-            SafeDrain.Options(for: try cluster.node(home.displayName), parallelism: nil)
+            SafeDrain.Options(
+                for: try cluster.node(home.displayName),
+                parallelism: nil,
+                isStrict: true
+            )
                 == SafeDrain.Options(parallelism: 3)
         )
         #expect(try cluster.node(home.displayName).marker?.run?.acceptances == options.accepted)

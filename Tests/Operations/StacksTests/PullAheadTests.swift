@@ -87,11 +87,13 @@ import UncheckedWrites
         let session = try await cluster()
         try await session.deploy(request("web:1.0"))
         await session.host.skip(.seconds(30))
-        #expect(StoppingStackTasks(of: "s", in: await session.snapshot().store).count == 0)
+        #expect(StoppingStackTasks(of: "s", in: await session.snapshot().store).tasks.count == 0)
         try await StackRemoval(session: session).remove("s") { _ in }
-        #expect(StoppingStackTasks(of: "s", in: await session.snapshot().store).count == 2)
-        #expect(StoppingStackTasks(of: "other", in: await session.snapshot().store).count == 0)
+        #expect(StoppingStackTasks(of: "s", in: await session.snapshot().store).tasks.count == 2)
+        #expect(
+            StoppingStackTasks(of: "other", in: await session.snapshot().store).tasks.count == 0
+        )
         await session.host.skip(.seconds(30))
-        #expect(StoppingStackTasks(of: "s", in: await session.snapshot().store).count == 0)
+        #expect(StoppingStackTasks(of: "s", in: await session.snapshot().store).tasks.count == 0)
     }
 }

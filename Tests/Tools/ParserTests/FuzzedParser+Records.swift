@@ -78,7 +78,8 @@ extension FuzzedParser {
         let owner = OperationOwner(author: "a", startedAt: epoch)
         let options = SafeDrain.Options(
             for: store.nodes[0],
-            parallelism: plan?.drainOptions.parallelism
+            parallelism: plan?.drainOptions.parallelism,
+            isStrict: true
         )
         let operations: [any ClusterOperation] = [
             supervisor, MarkerCleanup(store), VolumeMove(aborting: service, owner: owner),

@@ -194,6 +194,7 @@ struct SimulatedOperator {
         let options = SafeDrain.Options(
             for: node,
             parallelism: nil,
+            isStrict: true,
             accepted: [RiskAcceptance(.data)]
         )
         let job = RunningJob(SafeDrain(node, options, owner: owner, in: snapshot.store)) {

@@ -88,6 +88,9 @@ package struct ImageCheck: Sendable {
             guard let engine = try? await engines.reachableEngine(of: node) else {
                 if !isDryRun {
                     try await TaskPull(session: session).start(image.familiar, on: node)
+                } else if image.domain != ImageReference.hub {
+                    // An image that was built on the nodes has a name of Docker Hub.
+                    _ = try await session.resolveImage(image.familiar)
                 }
                 return nil
             }

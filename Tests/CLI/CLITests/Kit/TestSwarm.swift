@@ -100,7 +100,7 @@ struct TestSwarm {
     }
 
     func risks(of name: String) throws -> [Risk] {
-        let script = Risk.dryRun(draining: try node(name), parallelism: 1)
+        let script = Risk.dryRun(draining: try node(name), SafeDrain.Options())
         let forecast = Forecaster.play(script, in: world, at: world.now, basis: .rehearsal)
         return Risk.all(draining: try node(name), in: snapshot, forecast: forecast)
     }

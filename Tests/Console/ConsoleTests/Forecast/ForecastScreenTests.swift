@@ -106,7 +106,7 @@ struct ForecastScreenTests {
         #expect(driver.takeEffects().count { if case .rehearse = $0 { true } else { false } } == 1)
         #expect(
             driver.model.forecasts.dialog?.changes == [
-                .safeDrain(demo.shop.nodes[3], parallelism: 1, stopsBoundServices: true)
+                .safeDrain(demo.shop.nodes[3])
             ]
         )
         #expect(driver.details.contains("$ docker node update --availability pause node4"))

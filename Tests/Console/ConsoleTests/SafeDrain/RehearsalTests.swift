@@ -36,7 +36,7 @@ struct RehearsalTests {
         try stage.create("web", replicas: 6)
         try stage.create("agent", replicas: nil)
         let node = try stage.node("node3").id
-        let forecast = try play(.safeDrain(node, parallelism: 1), stage)
+        let forecast = try play(.safeDrain(node, parallelism: 1, isStrict: true), stage)
         #expect(try stage.node("node3").spec.availability == .active)
         #expect(forecast.isSettled && forecast.rejections == [] && forecast.obstacles == [])
         let web = try #require(forecast.services.first { $0.name == "web" })
@@ -68,7 +68,10 @@ struct RehearsalTests {
             $0.task.placement.constraints = ["node.hostname == node3"]
         }
         try stage.create("web", replicas: 4)
-        let forecast = try play(.safeDrain(stage.node("node3").id, parallelism: 1), stage)
+        let forecast = try play(
+            .safeDrain(stage.node("node3").id, parallelism: 1, isStrict: true),
+            stage
+        )
         #expect(forecast.obstacles.count == 1)
         #expect(
             forecast.obstacles[0].message.hasPrefix("db: no suitable node (scheduling constraints")
@@ -81,7 +84,10 @@ struct RehearsalTests {
     @Test func `reports that the only node cannot be drained`() throws {
         var stage = try Stage(workers: 0)
         try stage.create("web", replicas: 2)
-        let forecast = try play(.safeDrain(stage.node("node1").id, parallelism: 2), stage)
+        let forecast = try play(
+            .safeDrain(stage.node("node1").id, parallelism: 2, isStrict: true),
+            stage
+        )
         #expect(
             forecast.obstacles.map { String($0.message.prefix(21)) } == ["web: no suitable node"]
         )
@@ -91,7 +97,7 @@ struct RehearsalTests {
     @Test func `a forecast for a missing node ends with an empty result`() throws {
         var random = SeededGenerator(seed: 8)
         let stage = try Stage()
-        let script = SafeDrain.dryRun(of: NodeID(using: &random), parallelism: 1, accepting: [])
+        let script = SafeDrain.dryRun(of: NodeID(using: &random), SafeDrain.Options())
         let forecast = play(script: script, stage)
         #expect(forecast.isSettled && forecast.services == [] && forecast.replicas == [])
     }

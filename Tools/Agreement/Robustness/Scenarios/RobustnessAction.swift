@@ -41,7 +41,7 @@ package struct RobustnessAction: Sendable {
         Self("deploy", "release") { $0.deployNewRelease() },
         Self("deploy", "detached") {
             $0.release()
-            return $0.deploy("--pull-first --message release", .mustSucceed)
+            return $0.deploy("--detach --pull-first --message release", .mustSucceed)
         },
         Self("deploy", "unchanged") {
             $0.deploy(planned: "--prune --with-registry-auth", "--wait", .waits, .mustSucceed)
@@ -151,7 +151,9 @@ package struct RobustnessAction: Sendable {
             on: [.web],
             after: {
                 $0.release()
-                return [$0.canary("--canary 1 --bake 5s").adding(.leavesUpdateRunning)]
+                return [
+                    $0.canary("--canary 1 --bake 5s --gate manual").adding(.leavesUpdateRunning)
+                ]
             },
             step: { setting in
                 setting.rollout("wait shop --gate false", .isGated, .resumesByWaiting)
@@ -169,7 +171,7 @@ package struct RobustnessAction: Sendable {
                 }
         },
         Self("scale", "down", on: [.web]) {
-            ShellStep("skep scale -q \($0.service)=2", .mustSucceed)
+            ShellStep("skep scale -q -d \($0.service)=2", .mustSucceed)
                 .with { $0.goals = [.replicas(.web): "2"] }
         },
         Self("deploy", "image") { $0.setImage("--wait") },
@@ -228,11 +230,11 @@ package struct RobustnessAction: Sendable {
 
     private static let nodeChanges: [Self] = [
         Self("drain", "plain") {
-            $0.drain("--wait").adding(.mustSucceed, if: $0.stopsInPlace.isEmpty)
+            $0.drain("").adding(.mustSucceed, if: $0.residents.isEmpty)
                 .previewed(by: "skep drain \($0.node) --dry-run")
         },
         Self("drain", "in-place") {
-            let options = (["--wait"] + $0.stopsInPlace).joined(separator: " ")
+            let options = (["--now"] + $0.stopsInPlace).joined(separator: " ")
             return $0.drain(options).adding(.mustSucceed).previewed(
                 by: "skep drain \($0.node) \(options) --dry-run"
             )

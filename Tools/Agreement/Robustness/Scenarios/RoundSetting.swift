@@ -65,7 +65,7 @@ struct RoundSetting {
     mutating func startSlowUpdate() -> ShellStep {
         release()
         file.edits["DELAY"] = "\(30 * speed)s"
-        return deploy("", .mustSucceed, .leavesUpdateRunning)
+        return deploy("--detach", .mustSucceed, .leavesUpdateRunning)
     }
 
     func staged(planned: String = "", _ options: String = "") -> ShellStep {
