@@ -117,7 +117,7 @@ struct RolloutWait: Sendable {
         guard !services.isEmpty else { return [] }
         let names = services.map { QuotedCommand.quoted($0.name) }.joined(separator: " ")
         let undo = undoCommands.map(\.text).uniqued().joined(separator: " && ")
-        return ["The change continues. To watch it, run: skep wait \(names)"]
+        return ["To watch the change, run: skep wait \(names)"]
             + (undo.isEmpty ? [] : ["To undo it, run: \(undo)"])
     }
 

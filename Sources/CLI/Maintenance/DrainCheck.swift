@@ -80,9 +80,10 @@ struct DrainCheck {
         }
         if options.isStrict { return }
         let awaited = runner.isImmediate ? [] : runner.awaitedRuns(on: node, in: store)
+        // The forecast does not wait for a run, because it cannot know how long that takes.
+        let explained = awaited + risks.dropFirst(refusals.count).compactMap(\.service)
         risks += (expected?.warnings ?? []).filter { warning in
-            // The forecast does not wait for a run, because it cannot know how long that takes.
-            !awaited.contains(warning.service ?? "")
+            !explained.contains(warning.service ?? "")
                 && !refused.contains { $0.cause == warning.cause && $0.service == warning.service }
         }
     }

@@ -56,9 +56,10 @@ struct DrainRunner: Sendable {
             let drain = try await move(from: node, in: before.store)
             guard report(drain) else { return .failed }
             isClean = isClean && drain.blocked.isEmpty && !drain.isLost
-            // A move has already watched its replacements.
-            let moved = drain.moves.filter { $0.state == .moved }.map(\.service)
-            replacements = RolloutWatch(replacements.services.filter { !moved.contains($0.id) })
+            // A move has already watched its replacements, or has found that there can be none.
+            let settled =
+                drain.moves.filter { $0.state == .moved || $0.lacksRoom }.map(\.name) + drain.bound
+            replacements = RolloutWatch(replacements.services.filter { !settled.contains($0.name) })
         }
         if !replacements.services.isEmpty {
             let result = try await wait.wait(for: replacements)

@@ -58,6 +58,10 @@ struct ActivateCommand: ScriptCommand {
                 progress.note("\(node.displayName) is active")
             }
             if change.waiting.detach || change.isDryRun || watch.services.isEmpty { return .done }
+            // The wait must not judge a snapshot from before the change.
+            try await nodes.wait { snapshot in
+                inactive.allSatisfy { snapshot.store.node($0.id)?.meta.version != $0.meta.version }
+            }
             return try await change.output.finish(
                 change.wait(in: session, progress).wait(for: watch),
                 after: progress

@@ -79,7 +79,7 @@ struct CommandFormTests {
             drain.code == 1
                 && drain.errors.contains("To drain it anyway, add --accept quorum:node1")
         )
-        #expect(try await swarm.skep("drain", "node1", "--parallel", "2").code == 64)
+        #expect(try await swarm.skep("drain", "node1", "--now", "--parallel", "2").code == 64)
         #expect(try await swarm.skep("status", "--quiet").output == "node3\n")
         #expect(try await swarm.skep("activate", "node3").code == 0)
         #expect(try await swarm.skep("status", "--quiet", "--exit-code").output == "")

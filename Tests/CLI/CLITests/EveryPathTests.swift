@@ -50,7 +50,7 @@ import UncheckedWrites
             key: .character("s"),
             input: "2",
             decisions: [
-                .pinned, .warned, .stopped, .warned, .sent, .stopped, .stopped, .warned, .sent,
+                .pinned, .warned, .stopped, .warned, .sent, .stopped, .stopped, .stopped, .sent,
             ]
         ),
         Verb(

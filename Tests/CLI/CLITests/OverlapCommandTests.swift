@@ -66,7 +66,7 @@ struct OverlapCommandTests {
         #expect(try await operations() == "maintenance interrupted\n")
         #expect(try await swarm.skep("operations", "wait").code == 1)
 
-        #expect(try await deploy(on: "node.role == worker").code == 0)
+        #expect(try await deploy(on: "node.role == worker", "--detach").code == 0)
         let scale = try await swarm.skep("scale", "s_db=2")
         #expect(scale.code == 1 && scale.errors.contains("skep operations cancel maintenance"))
 

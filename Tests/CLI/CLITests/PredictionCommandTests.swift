@@ -39,9 +39,9 @@ struct PredictionCommandTests {
     @Test func `a dry run predicts the kind of drain that was requested`() async throws {
         let path = try file("plain:1.0", "deploy: {replicas: 3}")
         #expect(try await swarm.skep("deploy", "-c", path, "s", "--wait").code == 0)
-        let plain = try await swarm.skep("drain", "node2", "--dry-run")
+        let plain = try await swarm.skep("drain", "node2", "--dry-run", "--now")
         #expect(plain.code == 0 && plain.output.contains("at least 2 during the drain"))
-        for option in ["--safe", "--parallel=2"] {
+        for option in ["--safe", "--parallel=2", "--yes"] {
             let safe = try await swarm.skep("drain", "node2", "--dry-run", option)
             #expect(safe.code == 0 && safe.output.contains("at least 3 during the drain"))
         }

@@ -88,7 +88,7 @@ struct ReadOnlyTests {
         for node in ["node3", "node4"] { try await run("drain", node) }
         for name in ["slow", "paused"] {
             try await run("deploy", "-c", try stack(3, 1, "delay: 10h"), name, "--wait")
-            try await run("deploy", "-c", try stack(3, 2, "delay: 10h"), name)
+            try await run("deploy", "-c", try stack(3, 2, "delay: 10h"), name, "--detach")
         }
         try await run("rollout", "pause", "paused_web")
         try await run("deploy", "-c", try stack(3, 1, "delay: 0s"), "idle", "--wait")

@@ -33,14 +33,10 @@ extension TerminalSession {
     package func agree(to button: String) throws {
         try see("[ \(button) ]")
         if let name = picture.nameToType { try type(name) }
-        // The forecast can move the focus to a safe alternative.
-        let hasAlternative =
-            picture.contains("]  [ Safe drain ]") && !picture.contains("[ Cancel ]  [ Safe")
-        if hasAlternative { try seeNo("not known yet") }
         // A script's keys can come so fast that the console takes them for stray text.
         let isStray = picture.contains("Typed text does not confirm")
         let acceptsRisk = button.hasSuffix(" anyway")
-        if hasAlternative || isStray || acceptsRisk
+        if isStray || acceptsRisk
             || !picture.contains("[ Cancel ]  [ \(button) ]")
         {
             for _ in 0..<4 where !picture.isLit("[ \(button) ]") {

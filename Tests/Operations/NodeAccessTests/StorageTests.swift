@@ -4,14 +4,15 @@ import ClusterSession
 import EngineClient
 import Glibc
 import Hosting
-import UncheckedWrites
 @testable import NodeAccess
 import NodeCalls
+import Operations
 import Reports
 import SwarmModel
 import SwarmStore
 import Synchronization
 import Testing
+import UncheckedWrites
 
 /// Queries images, volumes and disks of simulated nodes in the same way as real nodes.
 @Suite struct StorageTests {
@@ -206,6 +207,28 @@ import Testing
             let store = await session.snapshot().store
             #expect(store.services.isEmpty)
             #expect(store.allTasks.allSatisfy { $0.milestones.running == nil })
+        }
+    }
+
+    @Test(arguments: [
+        ("nginx:1.28", true, false), ("nginx:nope", true, true), ("nginx:nope", false, false),
+    ])
+    func `a working task stops only for an image that the nodes can get`(
+        image: String,
+        isRunning: Bool,
+        isRefused: Bool
+    ) async throws {
+        try await withCluster { session, engines in
+            var spec = ServiceSpec(name: "web", mode: .replicated(replicas: isRunning ? 1 : 0))
+            spec.task.container.image = "nginx:1.27"
+            _ = try await session.perform(.createService(spec))
+            await session.host.skip(.seconds(60))
+            (spec.task.container.image, spec.mode) = (image, .replicated(replicas: 1))
+            let check = ImageCheck(session: session, engines: engines)
+            #expect(await (try? check.warnings(for: [spec])) == (isRefused ? nil : []))
+            #expect(
+                try await check.warnings(for: [spec], accepting: [RiskAcceptance(.image)]) == []
+            )
         }
     }
 

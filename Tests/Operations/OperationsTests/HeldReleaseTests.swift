@@ -63,6 +63,74 @@ struct HeldReleaseTests {
         #expect(cluster.images().contains("plain:1.0"))
     }
 
+    enum Unfinished: CaseIterable { case updating, paused, failing, canary }
+
+    private mutating func begin(_ state: Unfinished) throws {
+        var options = RolloutOptions()
+        options.steps = state == .canary ? "1" : nil
+        try send(
+            .image(
+                state == .failing ? "plain:crash" : "plain:2.0",
+                options.canaryPlan(labels: [:]),
+                with: ["web"]
+            )
+        )
+        cluster.run(.seconds(5))
+        if state == .paused { try send(.pause) }
+        if state != .updating { cluster.run(.seconds(40)) }
+    }
+
+    @Test(arguments: Unfinished.allCases, [false, true])
+    mutating func `a start returns from an unfinished release, unless the user accepts it`(
+        state: Unfinished,
+        isAccepted: Bool
+    ) throws {
+        try begin(state)
+        let unfinished = try cluster.service().spec.task.container.image
+        #expect(
+            try cluster.service().approvedRelease(in: cluster.store, now: cluster.now)?.spec.task
+                .container.image == "plain:1.0"
+        )
+        try send(.stop)
+        cluster.run(.seconds(60))
+        try cluster.skep(
+            #require(plan(.start, accepting: isAccepted ? .release : nil).admitted().first).command
+        )
+        let spec = try cluster.service().spec
+        #expect(
+            spec.task.container.image == (isAccepted ? unfinished : "plain:1.0")
+                && spec.mode.replicas == 4
+        )
+        #expect(isAccepted || spec.marker == nil && spec.update?.delay == .seconds(10))
+    }
+
+    @Test mutating func `a stop during a restart keeps the release`() throws {
+        try send(.image("plain:2.0"))
+        cluster.run(.seconds(120))
+        try send(.restart)
+        cluster.run(.seconds(3))
+        try send(.stop)
+        cluster.run(.seconds(60))
+        try send(.start)
+        #expect(try cluster.service().spec.task.container.image == "plain:2.0")
+    }
+
+    @Test mutating func `a paused update can be scaled while an old task remains`() throws {
+        try begin(.paused)
+        #expect(cluster.images().count { $0 == "plain:1.0" } == 2)
+        #expect(try plan(.scale(6)).warnings.contains { $0.message.contains("up to 5 of 6 tasks") })
+        try send(.scale(6))
+        cluster.run(.seconds(60))
+        #expect(cluster.images().count { $0 == "plain:1.0" } == 1)
+        #expect(try plan(.scale(7)).refusal?.override.kind == .release)
+    }
+
+    @Test mutating func `only a release that may fix a failing one needs no consent`() throws {
+        try begin(.failing)
+        #expect(try plan(.environment([KeyEdit(name: "A", value: "1")])).refusal?.override.kind == .release)
+        #expect(try plan(.image("plain:3.0")).refusal == nil)
+    }
+
     @Test mutating func `a restart that fails is failing, although its release has worked`() throws
     {
         try send(.restart)

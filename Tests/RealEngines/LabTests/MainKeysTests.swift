@@ -92,7 +92,7 @@ private struct Shop {
         let (before, start) = (web(settings), Date.now)
         try #require(!containers(on: "w1").isEmpty)
         try select("w1", in: "nodes", pressing: "r")
-        try skep.agree("Safe drain")
+        try skep.agree("Drain")
         try skep.see("✓ the node is drained")
         #expect(containers(on: "w1").isEmpty)
         #expect(

@@ -102,7 +102,7 @@ extension Admission {
         decision.warnings.removeAll { $0.cause == .release }
         decision.warn(
             .release,
-            "\(service.name) starts with release \(good.release.number) (\(image)), because its last update did not finish. To start that one, add --accept release.",
+            "\(service.name) starts with release \(good.release.number) (\(image)), because its last update did not finish.",
             of: service
         )
     }

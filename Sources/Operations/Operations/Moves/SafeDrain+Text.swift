@@ -38,7 +38,7 @@ extension SafeDrain {
     package var stopNotes: [String] {
         moves.compactMap { move in
             guard let cause = move.obstacle else { return nil }
-            let isLost = obstacles.contains { $0.service == move.name }
+            let isLost = move.lacksRoom || obstacles.contains { $0.service == move.name }
             return
                 "stopped \(isLost ? "without a" : "before its") replacement: \(move.name): \(cause.message)"
         }

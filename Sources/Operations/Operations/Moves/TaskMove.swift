@@ -83,6 +83,7 @@ package struct TaskMove: Sendable {
     }
 
     package var obstacle: MoveObstacle? { state.obstacle }
+    package var lacksRoom: Bool { if case .noRoom? = obstacle { true } else { false } }
 
     private var needsMove: Bool { kind == .drain ? left > 0 : left >= count && left > 0 }
 

@@ -51,7 +51,7 @@ struct HeldRelease {
             return [
                 Hazard(
                     .release,
-                    "The update of \(name) is unfinished, so skep will start it with release \(good.release.number)."
+                    "The update of \(name) is unfinished, so skep will start it with release \(good.release.number), unless that start has --accept release."
                 )
             ]
         }
@@ -167,7 +167,8 @@ struct HeldRelease {
                     : "\(name) is in a canary release, and this change can leave no task of the old release."
             )
         }
-        return effect.addedSlots == 0
+        // A canary reports its own share.
+        return effect.addedSlots == 0 || canary != nil
             ? nil
             : Hazard(
                 .release,

@@ -390,12 +390,16 @@ extension ServiceWatch {
             return .failed(failure.message)
         }
         // A task keeps the scheduler's last error for a moment after a node has become available.
-        let isFull =
-            service.isGlobal || TaskFit(service, in: snapshot.store).room(for: 1).limit != nil
+        let fit = TaskFit(service, in: snapshot.store)
+        let isFull = service.isGlobal || fit.room(for: 1).limit != nil
         let isStarting = slots.contains {
             [.starting, .crashing].contains($0.state) || $0.state == .waiting && !isFull
         }
-        guard isStarting || service.isGlobal && slots.count < desired else { return .done }
+        let served = slots.filter { $0.current.isDesired || !$0.failures.isEmpty }.map(
+            \.current.nodeID
+        )
+        let lacksTask = service.isGlobal && fit.eligibleNodes.contains { !served.contains($0.id) }
+        guard isStarting || lacksTask else { return .done }
         return .turning(up: up, desired: desired, obstacle: text?.obstacle(of: diagnosis))
     }
 

@@ -186,15 +186,15 @@ extension KoreanTexts {
             서비스에서 제거된 제약 조건이 태스크에 남아 있어, 새 자격 증명으로 배포하면 아무 노드에서나 재시작됩니다
         Services with data that the next registry credentials restart
             다음 레지스트리 자격 증명으로 재시작되는, 데이터가 있는 서비스
-        The update of %@ is unfinished, so skep will start it with release %@.
-            %@의 업데이트가 끝나지 않아, skep은 다음에 릴리스 %@로 시작합니다.
-        %@ starts with release %@ (%@), because its last update did not finish. To start that one, add --accept release.
-            %@: 마지막 업데이트가 끝나지 않아 릴리스 %@(%@)로 시작합니다. 끝나지 않은 릴리스로 시작하려면 --accept release를 추가하세요.
         The update of %@ is paused after a failure, and this change would resume it.
             %@의 업데이트는 실패 후 일시 중지되었으며, 이 변경은 업데이트를 재개합니다.
         The update of %@ is paused, and this change can leave no task of the old release.
             %@의 업데이트는 일시 중지 상태이며, 이 변경 후에는 이전 릴리스의 태스크가 남지 않을 수 있습니다.
         %@: up to %@ of %@ tasks then run the unfinished release.
             %1$@: 변경 후 태스크 %3$@개 중 최대 %2$@개가 끝나지 않은 릴리스를 실행합니다.
+        The update of %@ is unfinished, so skep will start it with release %@, unless that start has --accept release.
+            %@의 업데이트가 끝나지 않아, 다음 시작에 --accept release가 없으면 skep은 릴리스 %@로 시작합니다.
+        %@ starts with release %@ (%@), because its last update did not finish.
+            %@: 마지막 업데이트가 끝나지 않아 릴리스 %@(%@)로 시작합니다.
         """#
 }

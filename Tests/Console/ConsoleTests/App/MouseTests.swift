@@ -97,10 +97,9 @@ struct MouseTests {
         var driver = driver("nodes")
         driver.type("jjjjr")
         let alternative = try #require(driver.dialog?.contents.alternative)
-        let safe = "[ \(alternative.verb.english) ]"
-        try click(safe, &driver)
+        try click("[ \(alternative.verb.english) ]", &driver)
         #expect(driver.dialog == nil)
-        #expect(driver.model.surface == .safeDrain)
+        #expect(driver.takeCommands().count == 1 && driver.model.surface == .nodes)
     }
 
     @Test func `ignores clicks outside a dialog`() throws {

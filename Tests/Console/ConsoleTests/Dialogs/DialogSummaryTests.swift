@@ -1,10 +1,10 @@
-import Reports
 import Basics
 import Cells
-import SwarmModel
-import Testing
-
 @testable import Console
+import Reports
+import SwarmModel
+import SwarmStore
+import Testing
 
 struct DialogSummaryTests {
     /// Returns a cluster whose services all run on node2.
@@ -18,32 +18,35 @@ struct DialogSummaryTests {
         return live
     }
 
-    @Test func `a drain that causes downtime focuses the safe drain and says why`() throws {
+    @Test func `a drain moves a single replica first, unless the user chooses to drain now`() throws
+    {
         var live = try cluster(services: 1, replicas: 1)
         live.command("drain node2")
         live.run(.seconds(1))
-        #expect(live.text.contains("Safe drain is selected, because Drain causes downtime (web1)."))
-        #expect(live.text.contains("Enter: safe drain"))
-        live.type("<left>")
+        #expect(
+            live.text.contains("web1 1 1 1 1 moved to node1") && live.text.contains("Enter: drain")
+        )
+        live.type("<right>")
         #expect(live.text.contains("▲ web1 will be down"))
         #expect(live.text.contains("web1 1 0 1 1 moved to node1"))
     }
 
-    @Test(arguments: [(1, false), (0, true)])
-    func `an Enter before the forecast waits for it`(replicas: UInt64, isDrained: Bool) throws {
-        var live = try cluster(services: 1, replicas: replicas)
+    @Test func `an Enter before the forecast takes no service down`() throws {
+        var live = try cluster(services: 1, replicas: 1)
         live.driver.command("drain node2")
         live.type("<enter>")
-        live.run(.seconds(2))
-        #expect(try live.node("node2").spec.availability == (isDrained ? .drain : .active))
-        #expect(live.driver.dialog?.focus == (isDrained ? nil : .alternative))
+        for _ in 1...60 {
+            live.run(.milliseconds(500))
+            #expect(try live.store.tally(of: live.service("web1").id).running > 0)
+        }
+        #expect(try live.node("node2").spec.availability == .drain)
     }
 
     @Test(arguments: [1, 8, 30])
     func `a summary fits below the header without scrolling`(services: Int) throws {
         var live = try cluster(services: services, replicas: 1)
         live.command("drain node2")
-        live.type("<left>")
+        live.type("<right>")
         let dialog = try #require(live.driver.dialog)
         let layout = Painter(model: live.driver.model, size: live.driver.model.size).layout(
             of: dialog
@@ -86,10 +89,9 @@ struct DialogSummaryTests {
         #expect(
             lines == [
                 "▲ db keeps its data on node2, so it will be down until the node returns.",
-                "▲ web1 will be down for about 1.8s",
-                "A drain stops tasks without waiting for their replacements to start.", "",
+                "Each replacement starts first if it can. The other tasks stop afterward.", "",
                 "SERVICE NOW LOWEST AFTER TASKS", "db 1 0 0 waits for node2",
-                "web1 1 0 1 1 moved to node1",
+                "web1 1 1 1 1 moved to node1",
             ]
         )
         live.type("<enter>")

@@ -70,10 +70,10 @@ struct DialogWarningTests {
         let web = try live.create("web")
         live.run(.seconds(20))
         live.preview("drain \(try node(of: web, in: live))")
-        #expect(live.text.contains("web will be down") && live.text.contains("without waiting"))
-        live.type("<tab>")
-        #expect(live.details.contains("Replacements start first"))
         #expect(!live.text.contains("web will be down") && !live.text.contains("without waiting"))
+        #expect(live.details.contains("Replacements start first"))
+        live.type("<tab>")
+        #expect(live.text.contains("web will be down") && live.text.contains("without waiting"))
     }
 
     @Test func `the warnings follow the field`() throws {

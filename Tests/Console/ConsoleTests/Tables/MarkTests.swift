@@ -93,6 +93,7 @@ struct MarkTests {
         live.type("<space><space><space><space><space>r")
         #expect(live.text.contains("Drain 5 nodes"))
         #expect(live.text.contains("web: 5 tasks will stay pending"))
+        #expect(live.driver.dialog?.contents.needsAcceptance == true)
     }
 
     @Test func `skips and reports objects that the action cannot apply to`() {

@@ -34,7 +34,7 @@ struct UnreplacedTests {
             (RestartPolicy(maxAttempts: 2), 2, false),
             (RestartPolicy(maxAttempts: 2, window: .seconds(8)), 2, true),
         ],
-        ["drain NODE", "fault kill NODE", "leave NODE", "rm node NODE", "kill web.1"]
+        ["drain --now NODE", "fault kill NODE", "leave NODE", "rm node NODE", "kill web.1"]
     )
     func `RST-10 a dialog predicts correctly whether a task is replaced`(
         scenario: (policy: RestartPolicy, kills: Int, isReplaced: Bool),

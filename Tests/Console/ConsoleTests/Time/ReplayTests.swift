@@ -127,7 +127,7 @@ struct ReplayTests {
 
     @Test func `forecasts from the displayed state but cannot apply the change`() {
         var driver = driver(status())
-        driver.command("whatif drain node2")
+        driver.command("whatif drain node2 --now")
         let asked = driver.takeEffects().compactMap { effect -> ForecastRequest? in
             guard case .forecast(let request, _) = effect else { return nil }
             return request

@@ -1,0 +1,99 @@
+import Foundation
+import ProgramKit
+import Testing
+
+/// What commands without options wait for, and how they exit.
+struct ResultCommandTests {
+    private let swarm: ServedSwarm
+
+    init() async throws {
+        swarm = try await ServedSwarm(nodes: 3, managers: 1, flags: ["--speed", "30"])
+    }
+
+    private func deploy(_ service: String, _ options: String...) async throws -> Command.Output {
+        let file = try swarm.write("services:\n  web: \(service)\n", to: "s.yml")
+        return try await swarm.skep(["deploy", "-c", file, "s"] + options)
+    }
+
+    private func states() async throws -> String {
+        try await Command(
+            [
+                "docker", "-H", swarm.address, "service", "ps", "s_web", "--format",
+                "{{.CurrentState}}",
+            ],
+            environment: ["PATH": "/usr/local/bin:/usr/bin:/bin"]
+        ).run().output
+    }
+
+    @Test func `a deployment exits with the result of its release, unless it is detached`()
+        async throws
+    {
+        #expect(try await deploy("{image: 'plain:1.0'}").code == 0)
+        #expect(try await states().hasPrefix("Running"))
+        #expect(try await deploy("{image: 'plain:crash'}").code == 1)
+        #expect(try await deploy("{image: 'plain:crash', command: [again]}", "-d").code == 0)
+        #expect(try await deploy("{image: 'plain:1.0'}", "-d", "--atomic").code == 64)
+        #expect(try await swarm.skep("drain", "-d", "node2").code == 64)
+    }
+
+    @Test func `a deployment waits for the migration that it replaces`() async throws {
+        func migration(_ seconds: Int) -> String {
+            "{image: alpine, command: [sleep, '\(seconds)'], deploy: {restart_policy: {condition: none}, labels: {skep.workload: one-shot}}}"
+        }
+        try #require(try await deploy(migration(300), "-d").code == 0)
+        try await swarm.wait(for: "the migration") { try await states().hasPrefix("Running") }
+        #expect(try await deploy(migration(1), "-d").errors.contains("--accept job:s_web"))
+        #expect(try await deploy(migration(1)).code == 0)
+        #expect(
+            try await states().split(separator: "\n").map { $0.prefix(8) } == [
+                "Complete", "Complete",
+            ]
+        )
+    }
+
+    @Test func `a variable that the log of a failing release names needs no consent`() async throws
+    {
+        try #require(
+            try await deploy("{image: alpine, command: [sleep, '9999'], deploy: {replicas: 2}}")
+                .code == 0
+        )
+        let script = #"if [ -z \"$$TOKEN\" ]; then echo TOKEN is not set; exit 1; fi; sleep 9999"#
+        try #require(
+            try await deploy(
+                "{image: alpine, command: [sh, -c, \"\(script)\"], deploy: {replicas: 2}}"
+            ).code == 1
+        )
+        #expect(
+            try await swarm.skep("set", "env", "s_web", "COLOR=red").errors.contains(
+                "--accept release"
+            )
+        )
+        let fix = try await swarm.skep("set", "env", "s_web", "TOKEN=1")
+        #expect(fix.code == 0, "\(fix.errors)")
+    }
+
+    @Test(arguments: [false, true])
+    func `operations wait exits with the result of a drain`(isCanceled: Bool) async throws {
+        let job =
+            "{image: alpine, command: [sleep, '9999'], deploy: {restart_policy: {condition: none}, labels: {skep.workload: one-shot}, placement: {constraints: [node.hostname == node2]}}}"
+        try #require(try await deploy(job, "-d").code == 0)
+        try await swarm.wait(for: "the migration") { try await states().hasPrefix("Running") }
+        async let drain = swarm.skep("drain", "node2")
+        try await swarm.wait(for: "the drain") {
+            try await swarm.skep("operations").output.contains("drain/node2")
+        }
+        let log = try swarm.write("", to: "wait.log")
+        async let result = swarm.skep(
+            ["operations", "wait", "drain/node2"],
+            by: ["sh", "-c", #"exec "$@" >\#(log) 2>&1"#, "sh"]
+        )
+        try await swarm.wait(for: "the wait") {
+            try String(contentsOfFile: log, encoding: .utf8).contains("drain/node2")
+        }
+        _ = try await swarm.skep(
+            isCanceled ? ["operations", "cancel", "drain/node2"] : ["scale", "s_web=0"]
+        )
+        let codes = try await [drain.code, result.code]
+        #expect(codes == (isCanceled ? [1, 1] : [0, 0]))
+    }
+}
