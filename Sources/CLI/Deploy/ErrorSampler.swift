@@ -20,6 +20,7 @@ final class ErrorSampler: Sendable {
     /// The time limit for the last look at the logs, which delays the end of the command.
     private static let lastLook = Duration.milliseconds(500)
 
+    private static let recentTime = Duration.seconds(3_600)
     private static let gateTimeout = Duration.seconds(60)
 
     private let session: any ClusterSession
@@ -34,9 +35,14 @@ final class ErrorSampler: Sendable {
     }
 
     /// Adds the services that are being updated, so that a scale does not judge an earlier update.
+    ///
+    /// A gate also judges a recent update, so that running the same command again does not pass it.
     func include(_ services: [ServiceID], in store: Store) {
-        let updating = services.compactMap { store.service($0) }.filter {
-            $0.spec.canary != nil || $0.updateStatus?.state == .updating
+        let updating = services.compactMap { store.service($0) }.filter { service in
+            let isRecent =
+                service.updateStatus?.completedAt.map { store.now - $0 < Self.recentTime } == true
+            return service.spec.canary != nil || service.updateStatus?.state == .updating
+                || isGate && isRecent
         }
         state.withLock { state in
             for service in updating where isGate || state.services.count < Self.serviceLimit {

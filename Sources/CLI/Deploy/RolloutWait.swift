@@ -184,7 +184,10 @@ struct RolloutWait: Sendable {
             }
             for service in runner.services.compactMap({ snapshot.store.service($0.id) })
             where service.isRolledBackBySwarm { restored[service.id] = service.spec }
-            sampler.include(runner.services.map(\.id), in: snapshot.store)
+            sampler.include(
+                runner.services.filter { $0.role == .changed }.map(\.id),
+                in: snapshot.store
+            )
             lostAt = snapshot.lostContact == nil ? nil : lostAt ?? .now
             latest = snapshot
             let repeating = runner.services.filter {

@@ -146,6 +146,11 @@ struct OperationsWaitCommand: ScriptCommand {
                 }
                 return claims.isEmpty
             }
+            if watched.isEmpty {
+                progress.note(
+                    "\(name.map { "\($0) is not" } ?? "No operation is") running. For the result of an update, run skep wait."
+                )
+            }
             let snapshot = await session.snapshot()
             let failures = watched.values.compactMap { $0.failure(in: snapshot) }.sorted()
             guard failures.isEmpty else { throw CLIError(failures.joined(separator: "\n")) }

@@ -7,7 +7,7 @@ package struct AcceptOption: ParsableArguments {
     @Option(
         parsing: .singleValue,
         help: ArgumentHelp(
-            "Continue despite a refusal: operation, data, job, release, or image for a rollback. Add :NAME to limit it to one service or node. Can be repeated.",
+            "Continue despite a refusal: operation, data, job, release or image. Add :NAME to limit it to one service or node. Can be repeated.",
             valueName: "risk"
         ),
         completion: .list([RiskKind.operation, .data, .job, .release, .image].map(\.rawValue))

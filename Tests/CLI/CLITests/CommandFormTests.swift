@@ -135,7 +135,7 @@ struct CommandFormTests {
             """,
             to: "shop.yml"
         )
-        #expect(try await swarm.skep("deploy", "-c", file, "shop").code == 0)
+        #expect(try await swarm.skep("deploy", "-c", file, "shop", "--detach").code == 0)
         let server = try await HookServer(responses: [.badGateway, .noContent])
         let arguments = [
             "watch", "--webhook", "http://127.0.0.1:\(server.port)/", "--after", "1s",

@@ -18,7 +18,7 @@ struct CommonFormTests {
                 commands.first { $0.path.dropFirst().joined(separator: " ") == path }
             )
             let flags = Set(command.optionGroups.flatMap(\.options).flatMap(\.flags))
-            let expected = ["--dry-run", "--format", "--timeout", "--wait", "--yes"]
+            let expected = ["--dry-run", "--format", "--timeout", "--yes"]
             #expect(expected.filter { !flags.contains($0) } == [], "\(path)")
         }
     }

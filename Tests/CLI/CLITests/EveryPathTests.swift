@@ -26,7 +26,7 @@ import UncheckedWrites
         var holdsRelease: Bool { [.failedRelease, .canary, .operatorPause].contains(self) }
     }
     enum Path: CaseIterable { case subcommand, dryRun, prompt, key, markedRows }
-    enum Decision { case sent, warned, pinned, stopped }
+    enum Decision { case sent, warned, pinned, stopped, waits }
 
     struct Verb: CustomTestStringConvertible {
         let line: String
@@ -66,7 +66,7 @@ import UncheckedWrites
             key: .character("e"),
             input: "A=1",
             decisions: [
-                .pinned, .warned, .warned, .warned, .stopped, .warned, .stopped, .warned, .warned,
+                .pinned, .warned, .warned, .warned, .stopped, .stopped, .stopped, .stopped, .warned,
             ]
         ),
         Verb(
@@ -133,10 +133,11 @@ import UncheckedWrites
             line: "deploy -c FILE s",
             key: nil,
             needsForecast: true,
-            decisions: [.pinned, .warned, .warned, .sent, .stopped, .sent, .sent, .sent, .sent]
+            decisions: [.pinned, .warned, .waits, .sent, .stopped, .sent, .sent, .sent, .sent]
         ),
     ]
 
+    private static let waiting = "waits for a run"
     private static let warnings = [
         "write to volume", "job tasks are stopped", "resumes the paused",
         "replaces the paused", "runs it again", "replaces one more task", "s_db is unfinished",
@@ -159,8 +160,9 @@ import UncheckedWrites
                     ? text.contains("is pinned to its data") : after?.spec.pin != nil
                 let isSent = isDrained || after?.specVersion != before?.specVersion
                 let isWarned = Self.warnings.contains { text.contains($0) }
-                let decision: Decision =
+                var decision: Decision =
                     !(passes ?? isSent) ? .stopped : isPinned ? .pinned : isWarned ? .warned : .sent
+                if text.contains(Self.waiting), !isSent { decision = .waits }
                 let isDeclined = path == .markedRows && verb.isForOne
                 #expect(
                     decision == (isDeclined ? .stopped : expected),
@@ -378,7 +380,10 @@ import UncheckedWrites
             // Some commands wait for the update that they start.
             let interrupter = Task {
                 let version = store.service(named: "s_db")?.specVersion
-                while await spec(in: session)?.specVersion == version {
+                while await spec(in: session)?.specVersion == version,
+                    await session.snapshot().store.nodes.map(\.spec) == store.nodes.map(\.spec),
+                    path == .dryRun || !lines.withLock({ $0.contains(Self.waiting) })
+                {
                     try await Task.sleep(for: .milliseconds(10))
                 }
                 run.cancel()
@@ -420,7 +425,9 @@ import UncheckedWrites
             await console.send(.input(.key(.enter)))
         }
         for _ in 0..<3_000 {
-            guard let plan = console.model.shownPlan?.plan, plan.hasBegun, plan.end == nil else {
+            guard let plan = console.model.shownPlan?.plan, plan.hasBegun, plan.end == nil,
+                !text.contains(Self.waiting)
+            else {
                 break
             }
             try await Task.sleep(for: .milliseconds(10))

@@ -81,7 +81,7 @@ struct OperationCommandTests {
             "services:\n  web: {image: \"plain:2.0\", \(config)}\n",
             to: "p.yml"
         )
-        _ = try await swarm.skep("deploy", "-c", paused, "shop")
+        _ = try await swarm.skep("deploy", "-c", paused, "shop", "--detach")
         #expect(try await swarm.skep("rollout", "pause", "shop").code == 0)
         #expect(try await deploy("plain:crash", config) == 1)
         #expect(try await image() == "plain:1.0")

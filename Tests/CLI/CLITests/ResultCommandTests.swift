@@ -7,7 +7,7 @@ struct ResultCommandTests {
     private let swarm: ServedSwarm
 
     init() async throws {
-        swarm = try await ServedSwarm(nodes: 3, managers: 1, flags: ["--speed", "30"])
+        swarm = try await ServedSwarm(nodes: 3, managers: 1, flags: ["--speed", "10"])
     }
 
     private func deploy(_ service: String, _ options: String...) async throws -> Command.Output {
@@ -25,6 +25,30 @@ struct ResultCommandTests {
         ).run().output
     }
 
+    /// Returns once the command has printed the text.
+    private func start(_ arguments: [String], until text: String) async throws -> Task<
+        Int32, any Error
+    > {
+        let log = try swarm.write("", to: arguments[0] + ".log")
+        let run = Task {
+            try await swarm.skep(arguments, by: ["sh", "-c", #"exec "$@" >\#(log) 2>&1"#, "sh"])
+                .code
+        }
+        try await swarm.wait(for: text) {
+            try String(contentsOfFile: log, encoding: .utf8).contains(text)
+        }
+        return run
+    }
+
+    @Test func `a name without a value does not remove the current one`() async throws {
+        #expect(try await deploy("{image: 'plain:1.0', environment: [TOKEN=a]}").code == 0)
+        #expect(
+            try await deploy("{image: 'plain:1.0', environment: [TOKEN]}").errors.contains(
+                "TOKEN is not set"
+            )
+        )
+    }
+
     @Test func `a deployment exits with the result of its release, unless it is detached`()
         async throws
     {
@@ -40,7 +64,7 @@ struct ResultCommandTests {
         func migration(_ seconds: Int) -> String {
             "{image: alpine, command: [sleep, '\(seconds)'], deploy: {restart_policy: {condition: none}, labels: {skep.workload: one-shot}}}"
         }
-        try #require(try await deploy(migration(300), "-d").code == 0)
+        try #require(try await deploy(migration(150), "-d").code == 0)
         try await swarm.wait(for: "the migration") { try await states().hasPrefix("Running") }
         #expect(try await deploy(migration(1), "-d").errors.contains("--accept job:s_web"))
         #expect(try await deploy(migration(1)).code == 0)
@@ -78,22 +102,15 @@ struct ResultCommandTests {
             "{image: alpine, command: [sleep, '9999'], deploy: {restart_policy: {condition: none}, labels: {skep.workload: one-shot}, placement: {constraints: [node.hostname == node2]}}}"
         try #require(try await deploy(job, "-d").code == 0)
         try await swarm.wait(for: "the migration") { try await states().hasPrefix("Running") }
-        async let drain = swarm.skep("drain", "node2")
-        try await swarm.wait(for: "the drain") {
-            try await swarm.skep("operations").output.contains("drain/node2")
-        }
-        let log = try swarm.write("", to: "wait.log")
-        async let result = swarm.skep(
+        let drain = try await start(["drain", "node2"], until: "to exit")
+        let wait = try await start(
             ["operations", "wait", "drain/node2"],
-            by: ["sh", "-c", #"exec "$@" >\#(log) 2>&1"#, "sh"]
+            until: "left on the node"
         )
-        try await swarm.wait(for: "the wait") {
-            try String(contentsOfFile: log, encoding: .utf8).contains("drain/node2")
-        }
         _ = try await swarm.skep(
             isCanceled ? ["operations", "cancel", "drain/node2"] : ["scale", "s_web=0"]
         )
-        let codes = try await [drain.code, result.code]
+        let codes = try await [drain.value, wait.value]
         #expect(codes == (isCanceled ? [1, 1] : [0, 0]))
     }
 }

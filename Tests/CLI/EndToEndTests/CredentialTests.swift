@@ -145,7 +145,9 @@ struct CredentialTests {
 
     @Test func `no recording or export has a credential`() throws {
         let pipeline = try deployed()
-        try pipeline.output(of: "skep deploy -c bad.yml bad && skep label node2 chat=xoxb-hunter0")
+        try pipeline.output(
+            of: "skep deploy -d -c bad.yml bad && skep label node2 chat=xoxb-hunter0"
+        )
         let out = pipeline.home.directory.path + "/out/"
         let address = "unix://\(pipeline.home.directory.path)/engine.sock"
         let skep = try Skep.start(

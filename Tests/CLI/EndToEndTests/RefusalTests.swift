@@ -134,7 +134,9 @@ struct RefusalTests {
                     "\(forecast.output)"
                 )
             }
-            try pipeline.output(of: "\(item.command) \(override)")
+            // The accepted release fails again, which a wait would report.
+            let detach = item.setup == Self.crash ? " --detach" : ""
+            try pipeline.output(of: "\(item.command) \(override)\(detach)")
             advice += refused.errors.matches(of: /skep (rollout|operations) \w+ [\w\/]+( --full)?/)
                 .map { String($0.0) }
         }

@@ -53,7 +53,7 @@ struct ReleasedDataTests {
         try pipeline.output(of: "skep maintenance --resume --skip-command --steady 1s")
         #expect(try pipeline.get("/nodes/node4").contains(#""Availability":"active""#))
 
-        try pipeline.output(of: "skep rollout resume paused")
+        try pipeline.output(of: "skep rollout resume --detach paused")
         let resumed = try pipeline.get("/services/paused").split(separator: "PreviousSpec")[0]
         #expect(resumed.contains(#""Delay":3600000000000,"#))
 
@@ -68,7 +68,7 @@ struct ReleasedDataTests {
     func `a watch reports only problems that it has not reported yet`(archive: String) throws {
         let release = try ReleasedHome(archive)
         let pipeline = try release.serveAsRecorded()
-        let change = try pipeline.run("skep drain node1 --accept data")
+        let change = try pipeline.run("skep drain node1 --now --detach --accept data")
         #expect(change.code == 0, "\(change.errors)")
         try pipeline.end()
         let watch = try Skep.start(

@@ -188,6 +188,6 @@ struct ReleasedOperationTests {
 
     private func newSwarm(besides operation: String, in archive: String) throws -> Pipeline {
         let home = try ReleasedHome(archive, directory: operation).home
-        return try Pipeline(in: home, options: ["--state", "new", "--nodes", "4"])
+        return try Pipeline(in: home, options: ["--state", "new", "--nodes", "4", "--speed", "30"])
     }
 }

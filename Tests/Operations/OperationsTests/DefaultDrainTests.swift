@@ -64,7 +64,9 @@ struct DefaultDrainTests {
     }
 
     @Test mutating func `the last old task of a failed update needs consent`() throws {
-        try cluster.create(replicas: 2)
+        try cluster.create(replicas: 2) {
+            $0.update = UpdateConfig(parallelism: 1, delay: .seconds(20))
+        }
         try cluster.docker(cluster.update { $0.task.container.image = "plain:crash" })
         cluster.run(.seconds(60))
         let old = try #require(cluster.running().first { $0.image == "plain:1.0" }?.nodeID)

@@ -127,7 +127,10 @@ struct HeldReleaseTests {
 
     @Test mutating func `only a release that may fix a failing one needs no consent`() throws {
         try begin(.failing)
-        #expect(try plan(.environment([KeyEdit(name: "A", value: "1")])).refusal?.override.kind == .release)
+        #expect(
+            try plan(.environment([KeyEdit(name: "A", value: "1")])).refusal?.override.kind
+                == .release
+        )
         #expect(try plan(.image("plain:3.0")).refusal == nil)
     }
 
@@ -150,6 +153,28 @@ struct HeldReleaseTests {
             #expect(try plan(kind, accepting: .release).refusal == nil)
         }
         for kind in [ServiceRequest.Kind.scale(0), .rollback(to: nil), .image("plain:3.0")] {
+            #expect(try plan(kind).refusal == nil)
+        }
+    }
+
+    @Test(arguments: [0, 10])
+    mutating func `a change must not take the last old task before a new one has lasted`(delay: Int)
+        throws
+    {
+        try cluster.docker(cluster.update { $0.mode = .replicated(replicas: 3) })
+        cluster.run(.seconds(30))
+        try cluster.docker(
+            cluster.update {
+                $0.task.container.image = "plain:2.0"
+                $0.update?.delay = .seconds(delay)
+            }
+        )
+        cluster.run(.milliseconds(500))
+        let variable = ServiceRequest.Kind.environment([KeyEdit(name: "A", value: "1")])
+        for kind in [.scale(4), .restart, variable] {
+            #expect(try (plan(kind).refusal != nil) == (delay == 0))
+        }
+        for kind in [ServiceRequest.Kind.pause, .stop, .rollback(to: nil), .image("plain:3.0")] {
             #expect(try plan(kind).refusal == nil)
         }
     }

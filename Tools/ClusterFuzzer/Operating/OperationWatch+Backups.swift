@@ -13,6 +13,14 @@ extension OperationWatch {
             else { break }
             var saved = model.spec
             saved.task.container.image = model.approvedImage ?? saved.task.container.image
+            // A backup has the last good release instead of an unfinished one.
+            if let service = backup.store.service(id), Self.isGood(spec.task.container.image),
+                service.spec.isPausedByOperator
+                    || [.updating, .paused].contains(service.updateStatus?.state),
+                service.userSpec.task != spec.withoutMarker.task, model.approvedImage == nil
+            {
+                break
+            }
             // skep raises this counter to replace pending tasks, and it means nothing in a new service.
             saved.task.forceUpdate = spec.task.forceUpdate
             // A service whose volume may be missing stays stopped.

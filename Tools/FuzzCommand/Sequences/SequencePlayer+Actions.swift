@@ -150,6 +150,13 @@ extension SequencePlayer {
                 CheckTally.excuse(.spreadRelease, "a drain leaves an old task")
                 continue
             }
+            if old.updateStatus?.state == .updating, old.tag == "crash", has > 0 {
+                CheckTally.excuse(
+                    .spreadRelease,
+                    "the update itself goes on, and leaves an old task"
+                )
+                continue
+            }
             if action == .scaleUp, old.tag != "crash", has > 0 {
                 CheckTally.excuse(.spreadRelease, "a healthy canary can be scaled")
                 continue

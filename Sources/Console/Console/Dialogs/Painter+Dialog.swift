@@ -149,8 +149,7 @@ extension Painter {
         }
         let verb = (dialog.chosenAlternative?.verb ?? dialog.contents.verb).localized.lowercased()
         if dialog.contents.needsAcceptance, dialog.focus == .field || !dialog.hasMoved {
-            return dialog.takesYesOrNo
-                ? "y: \(verb) · n: cancel" : "Tab: choose a button · Esc: cancel"
+            return dialog.takesYes ? "y: \(verb) · n: cancel" : "Tab: choose a button · Esc: cancel"
         }
         if dialog.isUnread, dialog.focus != .cancel { return "Enter twice: \(verb) · Esc: cancel" }
         return switch dialog.focus {

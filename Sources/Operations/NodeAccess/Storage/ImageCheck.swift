@@ -45,19 +45,28 @@ package struct ImageCheck: Sendable {
         for spec in specs where spec.mode.replicas != 0 {
             let name = spec.withoutMarker.task.container.image
             guard let service = store.service(named: spec.name), let image = ImageReference(name),
-                service.spec.task.container.image != name,
                 !accepted.accepts(.image, service: spec.name, node: service.stack ?? "")
             else { continue }
-            let replaced = service.workingTasks(in: store).filter { $0.image != name }
+            let nodes = TaskFit(Service(planned: spec), in: store).eligibleNodes.map(\.id)
+            // A task that stays on its node with its image has shown that it can start there.
+            let replaced = service.workingTasks(in: store).filter { task in
+                task.image != name
+                    || task.nodeID.flatMap { store.node($0) }.map(
+                        spec.task.placement.parsedConstraints.allMatch
+                    ) == false
+            }
             if replaced.isEmpty { continue }
             let short = ImageMessages.short(name)
             if !isDryRun { onPull("\(spec.name): pulling \(short) first") }
-            let nodes = TaskFit(Service(planned: spec), in: store).eligibleNodes.map(\.id)
             let failures = await nodes.mapAtOnce(atMost: Self.concurrentPulls) { node in
                 await failure(toGet: image, on: node).map { (node: node, reason: $0) }
             }.compactMap(\.self)
-            guard let reason = failures.first?.reason else { continue }
             let names = failures.compactMap { store.node($0.node)?.displayName }
+            guard
+                let reason = failures.first.map({
+                    String($0.reason.trimmingPrefix(names[0] + ": "))
+                })
+            else { continue }
             let problem =
                 "\(spec.name): \(Amount.list(names, limit: 3)) cannot get \(short): \(reason)"
             // Swarm prefers the node that the old task has just left.

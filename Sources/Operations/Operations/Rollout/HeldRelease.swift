@@ -89,7 +89,7 @@ struct HeldRelease {
                 unless: remedy
             )
         }
-        if let share { return share }
+        if let hazard = share ?? untested { return hazard }
         // A scale-down can make the room that the release waits for, so it needs no warning.
         guard verdict == .waiting, effect.addedSlots >= 0 else { return nil }
         return Hazard(
@@ -113,17 +113,54 @@ struct HeldRelease {
         }
         let (unfinished, changed) = (fields(before, current), fields(current, desired))
         let kept = unfinished.filter { !changed.contains($0) }
-        guard !kept.isEmpty, !desired.isSameRelease(as: current), isHeld || verdict == .failing
-        else { return nil }
+        guard !kept.isEmpty, !desired.isSameRelease(as: current) else { return nil }
         let mayFix = kept.count < unfinished.count
+        guard isHeld || verdict == .failing else { return mayFix ? nil : untested }
         if mayFix, changed.contains("image") { return nil }
         // A further canary still leaves old tasks.
-        let needsConsent = !mayFix && (spec.canary == nil || verdict == .failing)
+        let startsCanary = spec.canary != nil && spec.marker != service.spec.marker
+        let needsConsent = !mayFix && (!startsCanary || verdict == .failing)
         return Hazard(
             .release,
             "The update of \(service.name) is unfinished, and this change gives its new \(Amount.list(kept, limit: 3)) to \(Amount.count(old.count, "working task")).",
             unless: needsConsent ? remedy : nil
         )
+    }
+
+    /// A change that can take the last old task of a running update before any new task has lasted.
+    private var untested: Hazard? {
+        let history = ReleaseHistory(of: service, in: store, now: effect.now)
+        let workload = Workload(of: service, in: store, now: effect.now)
+        let health = ReleaseHealth(
+            of: history.current,
+            service,
+            workload,
+            in: store,
+            now: effect.now
+        )
+        let config = spec.update ?? .standard
+        // Without a delay, Swarm starts the next batch before it sees that the first one has crashed.
+        let batches = config.delay < config.effectiveMonitor ? 2 : 1
+        guard service.updateStatus?.state == .updating, !isHeld, verdict == .unproven,
+            health.stableSlots == 0, oldTasksLeft(after: batches) <= 0
+        else { return nil }
+        return Hazard(
+            .release,
+            "The update of \(service.name) has just begun, and this change can leave no task of the old release.",
+            unless: "First run skep wait \(service.name)."
+        )
+    }
+
+    /// The number of tasks after the write.
+    private var total: Int {
+        spec.mode.replicas.map(Int.init(clamping:)) ?? ServiceSlots(of: service, in: store).desired
+    }
+
+    private func oldTasksLeft(after batches: Int) -> Int {
+        // Swarm chooses the tasks to remove by their nodes, so it may remove only old ones.
+        let removed = max(0, ServiceSlots(of: service, in: store).desired - total)
+        let limit = Int(clamping: (spec.update ?? .standard).parallelism)
+        return old.count - removed - batches * (limit == 0 ? old.count : min(limit, old.count))
     }
 
     private var remedy: LocalizedText {
@@ -155,11 +192,7 @@ struct HeldRelease {
                 "The update of \(name) is paused after a failure, and this change would resume it."
             )
         }
-        let slots = ServiceSlots(of: service, in: store).desired
-        let total = spec.mode.replicas.map(Int.init(clamping:)) ?? slots
-        // Swarm chooses the tasks to remove by their nodes, so it may remove only old ones.
-        let removed = max(0, slots - total)
-        let left = old.count - removed - Int(clamping: (spec.update ?? .standard).parallelism)
+        let left = oldTasksLeft(after: 1)
         guard left > 0 else {
             return refusal(
                 canary == nil

@@ -37,7 +37,7 @@ package struct ProgressClock: Sendable {
             let stage = Stage(
                 service: task.serviceID,
                 slot: task.slotKey,
-                isCurrent: task.spec == service?.taskSpec,
+                isCurrent: service.map { Self.isCurrent(task, in: $0) } ?? false,
                 state: task.state,
                 desiredState: task.desiredState
             )
@@ -45,6 +45,11 @@ package struct ProgressClock: Sendable {
             reachedAt[stage] = start
             noteProgress(at: start + min(now - start, Self.delay(of: task, in: service)))
         }
+    }
+
+    /// An engine lists a task's spec with other defaults than its service's.
+    private static func isCurrent(_ task: SwarmTask, in service: Service) -> Bool {
+        task.spec.value.effect(of: service.spec.task) != .replaced
     }
 
     /// How long a task is expected to stay in its state.
@@ -58,7 +63,7 @@ package struct ProgressClock: Sendable {
         case .starting:
             guard let check = spec.container.healthCheck else { return .zero }
             return check.startPeriod + check.interval
-        case .running where task.spec == service.taskSpec:
+        case .running where isCurrent(task, in: service):
             let update = service.spec.update ?? .standard
             let isUpdating =
                 service.updateStatus?.state.isActive == true && !service.spec.isPausedByOperator

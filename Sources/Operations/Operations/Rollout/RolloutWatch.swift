@@ -92,7 +92,8 @@ package struct RolloutWatch: Sendable {
         let (store, now) = (snapshot.store, snapshot.now)
         return services.compactMap { watch in
             guard let service = store.service(watch.id) else { return nil }
-            if watch.occasion == .change, let pin = service.pinningOnceRunning(in: store, now: now)
+            if watch.hasStartedTask(in: store),
+                let pin = service.pinningOnceRunning(in: store, now: now)
             {
                 return pin
             }

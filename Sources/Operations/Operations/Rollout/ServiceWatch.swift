@@ -92,13 +92,13 @@ package struct ServiceWatch: Sendable {
     package var allowsNoEligibleNode = false
     package var role = Role.changed
     /// Whether only the tasks that have room must run, as after a change of a node.
-    private var needsOnlyPlacedTasks = false
+    var needsOnlyPlacedTasks = false
     /// Whether the service had no tasks before.
     let isNew: Bool
     private(set) var lastFailureAt = Moment.zero
     private(set) var isRunningJob = false
 
-    private let text: (any RolloutDescribing)?
+    let text: (any RolloutDescribing)?
     /// The reason that skep rolled the update back, or `nil` if it has not.
     private var rollbackReason: String?
     private var revision: Shared<TaskSpec>
@@ -177,6 +177,11 @@ package struct ServiceWatch: Sendable {
     /// Whether the command has asked for the service's release, which a scale or a plain wait has not.
     package func hasRequestedRelease(of service: Service) -> Bool {
         occasion != .lastUpdate && replicas == nil && service.userSpec.task.equals(userTask)
+    }
+
+    /// Whether the command's change has created a task, which a new label does not.
+    func hasStartedTask(in store: Store) -> Bool {
+        occasion == .change && store.tasks(of: id).contains { $0.meta.createdAt >= beganAt }
     }
 
     /// Whether a slot has failed twice with the same error.
@@ -380,29 +385,6 @@ extension ServiceWatch {
         return desired == 0 ? .turning(up: up, desired: desired, obstacle: nil) : .settling
     }
 
-    private func placement(
-        of service: Service,
-        _ diagnosis: ServiceDiagnosis,
-        in snapshot: ClusterSnapshot
-    ) -> State {
-        let slots = SlotStatus.all(of: service, in: snapshot.store, now: snapshot.now)
-        if let failure = failures.last, slots.contains(where: { $0.state == .stopped }) {
-            return .failed(failure.message)
-        }
-        // A task keeps the scheduler's last error for a moment after a node has become available.
-        let fit = TaskFit(service, in: snapshot.store)
-        let isFull = service.isGlobal || fit.room(for: 1).limit != nil
-        let isStarting = slots.contains {
-            [.starting, .crashing].contains($0.state) || $0.state == .waiting && !isFull
-        }
-        let served = slots.filter { $0.current.isDesired || !$0.failures.isEmpty }.map(
-            \.current.nodeID
-        )
-        let lacksTask = service.isGlobal && fit.eligibleNodes.contains { !served.contains($0.id) }
-        guard isStarting || lacksTask else { return .done }
-        return .turning(up: up, desired: desired, obstacle: text?.obstacle(of: diagnosis))
-    }
-
     /// Whether the tasks are all that the command needs, although an update or a run continues.
     private func runsWell(_ diagnosis: ServiceDiagnosis, in snapshot: ClusterSnapshot) -> Bool {
         if role == .unchanged, isRunningJob { return true }
@@ -491,34 +473,5 @@ extension WallTime {
     /// The time truncated to whole seconds, for display.
     package var toTheSecond: WallTime {
         WallTime(nanoseconds: nanoseconds - nanoseconds % 1_000_000_000)
-    }
-}
-
-extension RolloutWatch {
-    /// Watches the tasks that a change of a node starts, except those of services that already crash.
-    package init(
-        placing services: [Service],
-        in snapshot: ClusterSnapshot,
-        describedBy text: (any RolloutDescribing)? = nil
-    ) {
-        let (store, now) = (snapshot.store, snapshot.now)
-        let healthy = services.filter { service in
-            !Workload(of: service, in: store, now: now).exits
-                && !SlotStatus.all(of: service, in: store, now: now).contains {
-                    $0.state == .crashing
-                }
-        }
-        self.init(healthy.map { ServiceWatch(placing: $0, now: now, describedBy: text) })
-    }
-}
-
-extension ServiceWatch {
-    fileprivate init(
-        placing service: Service,
-        now: Moment,
-        describedBy text: (any RolloutDescribing)?
-    ) {
-        self.init(service, after: .presence, now: now, describedBy: text)
-        needsOnlyPlacedTasks = true
     }
 }

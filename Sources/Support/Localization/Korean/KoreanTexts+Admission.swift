@@ -196,5 +196,9 @@ extension KoreanTexts {
             %@의 업데이트가 끝나지 않아, 다음 시작에 --accept release가 없으면 skep은 릴리스 %@로 시작합니다.
         %@ starts with release %@ (%@), because its last update did not finish.
             %@: 마지막 업데이트가 끝나지 않아 릴리스 %@(%@)로 시작합니다.
+        The update of %@ has just begun, and this change can leave no task of the old release.
+            %@의 업데이트가 방금 시작되었으며, 이 변경 후에는 이전 릴리스의 태스크가 남지 않을 수 있습니다.
+        First run skep wait %@.
+            먼저 skep wait %@ 명령을 실행하세요.
         """#
 }

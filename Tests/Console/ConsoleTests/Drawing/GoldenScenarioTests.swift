@@ -262,7 +262,7 @@ struct GoldenScenarioTests {
             driver.type("<enter><enter>")
             driver.pass(.milliseconds(250))
             driver.send(.outcome(OperationID(number: 1), .success(CommandOutcome())))
-            driver.command("drain node4")
+            driver.command("drain node4 --now")
             driver.type("<tab><enter>")
             driver.send(.outcome(OperationID(number: 2), .failure(.noLeader)))
             driver.command("ops")

@@ -29,7 +29,7 @@ struct ForecastScreenTests {
     @Test func `a dialog opens immediately and shows its forecast when it arrives`() throws {
         let demo = ForecastDemo()
         var driver = driver(demo)
-        driver.command("drain node4")
+        driver.command("drain node4 --now")
         let (request, id) = try #require(asked(&driver).first)
         #expect(request.commands.count == 1)
         #expect(driver.details.contains("Expected result: calculating …"))
@@ -44,7 +44,7 @@ struct ForecastScreenTests {
     @Test func `a stalled forecast names the updates that never finish`() throws {
         let demo = ForecastDemo()
         var driver = driver(demo)
-        driver.command("drain node4")
+        driver.command("drain node4 --now")
         let (_, id) = try #require(asked(&driver).first)
         var forecast = demo.drain()
         (forecast.isSettled, forecast.isStuck) = (false, true)
@@ -81,7 +81,7 @@ struct ForecastScreenTests {
     {
         var demo = ForecastDemo()
         var driver = driver(demo)
-        driver.command("drain node4")
+        driver.command("drain node4 --now")
         let first = try #require(asked(&driver).first?.1)
         driver.send(.forecast(first, .success(demo.drain())))
         demo.shop.builder.task(demo.shop.worker, slot: 9, on: demo.shop.nodes[0])
@@ -99,26 +99,20 @@ struct ForecastScreenTests {
         let demo = ForecastDemo()
         var driver = driver(demo)
         driver.command("drain node4")
-        _ = try #require(asked(&driver).first)
-        #expect(driver.details.contains("$ docker node update --availability drain node4"))
-        driver.type("<tab><tab>")
-        #expect(driver.dialog?.focus == .alternative)
         #expect(driver.takeEffects().count { if case .rehearse = $0 { true } else { false } } == 1)
-        #expect(
-            driver.model.forecasts.dialog?.changes == [
-                .safeDrain(demo.shop.nodes[3])
-            ]
-        )
         #expect(driver.details.contains("$ docker node update --availability pause node4"))
-        #expect(!driver.text.contains("--availability drain"))
-        driver.type("<left>")
-        #expect(asked(&driver).count == 1)
+        driver.type("<tab><tab>")
+        #expect(driver.dialog?.focus == .alternative && asked(&driver).count == 1)
+        #expect(
+            driver.model.forecasts.dialog?.changes == [.availability(demo.shop.nodes[3], .drain)]
+        )
+        #expect(driver.details.contains("$ docker node update --availability drain node4"))
     }
 
     @Test func `refreshes an expensive forecast less often`() throws {
         var demo = ForecastDemo()
         var driver = driver(demo)
-        driver.command("drain node4")
+        driver.command("drain node4 --now")
         let first = try #require(asked(&driver).first?.1)
         driver.pass(.seconds(5))
         driver.send(.forecast(first, .success(demo.drain())))
@@ -144,7 +138,7 @@ struct ForecastScreenTests {
 
     @Test func `requests no forecast from a cluster that does not support forecasts`() {
         var driver = ConsoleDriver()
-        driver.command("drain node4")
+        driver.command("drain node4 --now")
         #expect(driver.takeEffects() == [])
         #expect(driver.text.contains("Expected result: unknown"))
         driver.type("<esc>")
@@ -253,7 +247,7 @@ struct ForecastScreenTests {
             Issue.record("no rehearsal")
             return
         }
-        #expect(rehearsal.script is OperationDryRun<SafeDrain>)
+        #expect(rehearsal.script is JointDryRun)
         let id = rehearsal.id
         var forecast = demo.drain(.rehearsal)
         forecast.obstacles = [Obstacle("no suitable node", service: "shop_db")]
@@ -265,7 +259,8 @@ struct ForecastScreenTests {
     // MARK: - What if
 
     @Test(arguments: [
-        ("whatif drain node2", "Drain node node2"), ("whatif scale shop_web 10", "Scale service"),
+        ("whatif drain node2 --now", "Drain node node2"),
+        ("whatif scale shop_web 10", "Scale service"),
         ("whatif kill node3", "node3"),
         ("whatif image shop_web shop/web:9", "Change the image of service"),
         ("whatif node rm node5", "Remove node node5"), ("whatif demote node2", "Demote node node2"),
@@ -315,7 +310,7 @@ struct ForecastScreenTests {
     @Test func `a read-only console can forecast a change but not apply it`() {
         let demo = ForecastDemo()
         var driver = ConsoleDriver(demo.builder, settings: ConsoleSettings(readOnly: true))
-        driver.command("whatif drain node2")
+        driver.command("whatif drain node2 --now")
         #expect(asked(&driver).count == 1)
         driver.type("<enter>")
         #expect(driver.dialog == nil)
@@ -452,7 +447,7 @@ struct ForecastScreenTests {
 
     @Test func `renders the drain dialog with its forecast`() throws {
         try play("forecast-dialog") { driver, demo in
-            driver.command("drain node4")
+            driver.command("drain node4 --now")
             driver.send(.forecast(ForecastID(number: 1), .success(demo.drain())))
         }
     }

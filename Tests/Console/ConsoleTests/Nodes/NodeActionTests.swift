@@ -26,7 +26,7 @@ struct NodeActionTests {
         return .updateNode(node.id, version: node.meta.version, spec: spec)
     }
 
-    @Test(arguments: [("r", NodeAvailability.drain), ("c", .pause)])
+    @Test(arguments: [("r<tab>", NodeAvailability.drain), ("c", .pause)])
     func `drain and pause ask for confirmation and send the node's version`(
         key: String,
         availability: NodeAvailability
@@ -42,7 +42,8 @@ struct NodeActionTests {
     @Test func `a drain completes when no task runs on the node`() throws {
         var demo = demo
         var driver = driver(at: 4)
-        driver.type("r<tab><enter>")
+        driver.command("drain node4 --now")
+        driver.type("<tab><enter>")
         driver.send(.outcome(OperationID(number: 1), .success(CommandOutcome())))
         #expect(driver.text.contains("Drain node node4: waiting for 5 tasks to stop"))
         demo.builder.change(demo.nodes[3]) { $0.spec.availability = .drain }
@@ -84,7 +85,7 @@ struct NodeActionTests {
 
     @Test func `the drain dialog shows the docker command`() {
         var driver = driver(at: 4)
-        driver.type("r")
+        driver.type("r<tab><tab>")
         #expect(driver.details.contains("$ docker node update --availability drain node4"))
     }
 

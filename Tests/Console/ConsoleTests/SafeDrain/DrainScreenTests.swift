@@ -36,15 +36,13 @@ struct DrainScreenTests {
         driver.show(demo.builder)
     }
 
-    @Test func `the dialog's second button starts a safe drain, which first pauses the node`()
+    @Test func `the dialog's main button starts a drain that first pauses the node`()
         throws
     {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         driver.command("drain node4")
-        driver.type("<tab><tab>")
-        #expect(driver.dialog?.focus == .alternative)
-        driver.type("<enter><tab><enter>")
+        driver.type("<tab><enter>")
         guard case .updateNode(demo.nodes[3], _, let spec)? = driver.takeCommands().first else {
             Issue.record("the node is not paused")
             return

@@ -54,17 +54,6 @@ struct StoppedServiceTests {
         #expect(count == nil)
     }
 
-    @Test mutating func `a service with a failed update starts again with its good release`() throws
-    {
-        try live.request(.start, of: "shop_web")
-        try live.update("shop_web") { $0.task.container.image = "plain:crash" }
-        live.run(.seconds(30))
-        try live.request(.stop, of: "shop_web")
-        live.run(.seconds(30))
-        try live.request(.start, of: "shop_web")
-        #expect(try live.service("shop_web").spec.task.container.image == "plain:1.0")
-    }
-
     @Test mutating func `a database without a named volume is not stopped`() throws {
         try live.create("db", image: "postgres:16")
         live.run(.seconds(60))

@@ -91,7 +91,7 @@ struct MarkTests {
         live.run(.seconds(20))
         live.command("nodes")
         live.type("<space><space><space><space><space>r")
-        #expect(live.text.contains("Drain 5 nodes"))
+        #expect(live.text.contains("Drain anyway 5 nodes"))
         #expect(live.text.contains("web: 5 tasks will stay pending"))
         #expect(live.driver.dialog?.contents.needsAcceptance == true)
     }
