@@ -48,11 +48,10 @@ struct CommonFormTests {
         #expect(arguments.joined(separator: " ") == parsed)
     }
 
-    @Test func `every shared name of the prompt is a subcommand`() throws {
+    @Test func `every name of two words at the prompt is a subcommand`() throws {
         let paths = try CommandReference().withDescendants.map { Array($0.path.dropFirst()) }
-        for name in SharedName.all {
-            #expect(paths.contains(name.words.filter { !$0.hasPrefix("--") }), "\(name.text)")
-            #expect(try CommandRegistry.command(name.command).name == name.command)
+        for command in CommandRegistry.all where command.words.count > 1 {
+            #expect(paths.contains(command.words.filter { !$0.hasPrefix("--") }), "\(command.name)")
         }
     }
 

@@ -67,7 +67,8 @@ extension EndToEndTests {
             let gone = try recorded("commands.txt").filter { command in
                 !(usages + aliases).contains { $0 == command || $0.hasPrefix(command + " ") }
             }
-            #expect(gone == [])
+            // The changelog has its upgrade step.
+            #expect(gone == ["update"])
         }
 
         @Test func `renamed prompt commands keep their released names as aliases`() throws {

@@ -71,9 +71,7 @@ extension KeyDocs {
 
     private static var commands: String {
         let rows = CommandRegistry.all.sorted { $0.syntax < $1.syntax }.map { command in
-            let names = ([command.name] + command.aliases).filter {
-                !command.shownUsage.hasPrefix($0 + " ") && $0 != command.shownUsage
-            }
+            let names = command.aliases
             let others = names.isEmpty ? "" : " (also \(names.map(code).joined(separator: ", ")))"
             return [
                 code(command.syntax), cell(command.summary.english) + others, code(command.docker),

@@ -11,9 +11,9 @@ import SwarmStore
 enum CheckCommands {
     static let all: [Command] = [
         Command(
-            "checks",
+            "status",
             "check the swarm for problems, with reasons and fixes",
-            aliases: ["problems"]
+            aliases: ["checks", "problems"]
         ) {
             model,
             _ throws(PromptError) in

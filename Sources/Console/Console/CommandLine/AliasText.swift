@@ -27,7 +27,7 @@ enum AliasText {
         for (command, name) in zip(commands, names) {
             lines.append([
                 Span("  " + name.padded(toWidth: width), .key),
-                Span(command.name.safe.spaced(toWidth: 14)), Span(command.summary, .dim),
+                Span(command.name.safe.spaced(toWidth: 17)), Span(command.summary, .dim),
             ])
         }
         return lines

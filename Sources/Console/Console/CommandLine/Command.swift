@@ -58,6 +58,7 @@ struct Command: Sendable {
         func word(_ index: Int) -> String { index < arguments.count ? arguments[index] : "" }
     }
 
+    /// The words that start the usage, such as `set image`, as in a shell.
     let name: String
     var aliases: [String] = []
     /// The syntax, such as `scale SERVICE N`.
@@ -95,7 +96,8 @@ struct Command: Sendable {
             @escaping @Sendable (inout ConsoleModel, Call) throws(PromptError) ->
             [ConsoleEffect]
     ) {
-        name = String(usage.prefix { $0 != " " })
+        name = usage.split(separator: " ").prefix { $0.allSatisfy { $0.isLowercase || $0 == "-" } }
+            .joined(separator: " ")
         self.usage = usage
         self.summary = summary
         self.aliases = aliases
@@ -113,7 +115,12 @@ struct Command: Sendable {
 
 extension Command {
     /// The syntax, including all flags.
-    var syntax: String { shownUsage + flags.map { " [\($0)]" }.joined() }
+    var syntax: String { usage + flags.map { " [\($0)]" }.joined() }
+
+    var words: [String] { name.split(separator: " ").map(String.init) }
+
+    /// The single word that can be abbreviated.
+    fileprivate var shortName: String { words.count == 1 ? name : aliases.first ?? name }
 }
 
 /// All console commands.
@@ -134,6 +141,20 @@ enum CommandRegistry {
         + SubcommandCommands.all
         + ConsoleCommands.all
 
+    /// Joins the first two words of a line if they are the name of a command.
+    static func joiningName(of typed: [String]) -> [String] {
+        let name = typed.prefix(2).joined(separator: " ")
+        // A service can be named like a verb of `:rollout`.
+        guard typed.count > 2 || typed.first != "rollout", all.contains(where: { $0.name == name })
+        else { return typed }
+        return [name] + typed.dropFirst(2)
+    }
+
+    /// The words that can follow the first word of a name.
+    static func words(after first: String) -> [String] {
+        all.map(\.words).filter { $0.first == first }.flatMap { $0.dropFirst() }
+    }
+
     /// Finds a command by name, alias or unique prefix.
     ///
     /// A trailing `!` is accepted if the command supports it.
@@ -148,13 +169,13 @@ enum CommandRegistry {
         if let exact = all.first(where: { $0.name == word || $0.aliases.contains(word) }) {
             return exact
         }
-        var found = all.filter { $0.name.hasPrefix(word) }
+        var found = all.filter { $0.shortName.hasPrefix(word) }
         if found.count(where: { !$0.yieldsPrefixes }) == 1 {
             found.removeAll(where: \.yieldsPrefixes)
         }
         guard let first = found.first else { throw PromptError(unknown: word) }
         guard found.count == 1 else {
-            let names = found.map(\.name).joined(separator: ", ")
+            let names = found.map(\.shortName).joined(separator: ", ")
             throw PromptError("\(word) is ambiguous: \(names)")
         }
         return first
@@ -178,7 +199,7 @@ extension ConsoleModel {
         -> [ConsoleEffect]
     {
         let typed = PromptSpelling.resolved(words)
-        let arguments = SharedName.resolved(typed)
+        let arguments = CommandRegistry.joiningName(of: typed)
         guard let first = arguments.first else { return [] }
         if let alias = settings.aliases.first(where: { $0.name == words.first }) {
             let rest = line.drop(while: \.isWhitespace).drop { !$0.isWhitespace }

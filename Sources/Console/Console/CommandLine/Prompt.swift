@@ -135,12 +135,14 @@ struct Completion: Sendable {
         if choices.count > 1, word.hasPrefix("-") {
             shellWords = Subcommands.shellWords(of: choices)
         }
-        if choices.count > 1 { choices = SharedName.resolved(choices.dropLast()) + [word] }
+        if choices.count > 1 {
+            choices = CommandRegistry.joiningName(of: choices.dropLast()) + [word]
+        }
         let all =
             choices.count <= 1
             ? Self.commands(startingWith: word, model: model)
             : Self.candidates(after: choices, model: model)
-                + (choices.count == 2 ? SharedName.words(after: choices[0]) : [])
+                + (choices.count == 2 ? CommandRegistry.words(after: choices[0]) : [])
         let found = Array(all.filter { $0.hasPrefix(word) }.prefix(Self.limit))
         candidates =
             found.isEmpty && choices.count == 1
@@ -157,14 +159,14 @@ struct Completion: Sendable {
         )
     }
 
-    /// Offers an earlier name only if no current one matches.
+    /// Offers an alias only if no name matches.
     private static func commands(startingWith word: String, model: ConsoleModel) -> [String] {
         let current =
-            CommandRegistry.all.map { $0.sharedName?.words.first ?? $0.name }
+            CommandRegistry.all.map { $0.words[0] }
             + model.settings.aliases.map(\.name) + Subcommands.withoutScreen
             + [MainView.replicas, .problems].map(\.rawValue)
         let isKnown = current.contains { $0.hasPrefix(word) }
-        guard isKnown else { return SharedName.all.map(\.command).sorted() }
+        guard isKnown else { return CommandRegistry.all.flatMap(\.aliases).sorted() }
         return common + Set(current).subtracting(common).sorted()
     }
 
@@ -214,9 +216,10 @@ struct Completion: Sendable {
     }
 
     private static func candidates(after typed: [String], model: ConsoleModel) -> [String] {
-        // The arguments of `whatif` are themselves a command.
-        if typed.count > 2, typed[0] == "whatif" {
-            return candidates(after: Array(typed.dropFirst()), model: model)
+        // The arguments of `what-if` are themselves a command.
+        if typed.count > 2, (try? CommandRegistry.command(typed[0]))?.name == "what-if" {
+            let words = CommandRegistry.joiningName(of: typed.dropFirst().dropLast())
+            return candidates(after: words + typed.suffix(1), model: model)
         }
         guard let command = try? CommandRegistry.command(typed[0]), !command.arguments.isEmpty
         else {

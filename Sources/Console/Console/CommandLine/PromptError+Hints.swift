@@ -36,7 +36,7 @@ extension PromptError {
             return term.isCommand ? term.name : "help " + word
         }
         let names =
-            CommandRegistry.all.flatMap { [$0.name] + $0.aliases } + Subcommands.withoutScreen
+            CommandRegistry.all.flatMap { [$0.words[0]] + $0.aliases } + Subcommands.withoutScreen
         return NearestWord.nearest(to: word, among: names)
     }
 }
@@ -44,10 +44,7 @@ extension PromptError {
 extension CommandTerm {
     /// The command that the name runs, unless the action has only a key or runs as a subcommand.
     var command: Command? {
-        if let shared = SharedName.all.first(where: { name.hasPrefix($0.text) }) {
-            return CommandRegistry.all.first { $0.name == shared.command }
-        }
-        let word = String(name.prefix { $0 != " " })
+        let word = CommandRegistry.joiningName(of: CommandArguments.split(name) + [""])[0]
         return CommandRegistry.all.first { $0.name == word || $0.aliases.contains(word) }
     }
 

@@ -92,7 +92,7 @@ enum ViewCommands {
             let resolver = try model.resolver()
             if let stack = resolver.stackIfAny(call.word(0)) { return model.openRollout(of: stack) }
             let verbs =
-                SharedName.words(after: "rollout") + ["history", "promote", "abort", "status"]
+                CommandRegistry.words(after: "rollout") + ["history", "promote", "abort", "status"]
             if verbs.contains(call.word(0)), (try? resolver.service(call.word(0))) == nil {
                 throw PromptError("usage: \("rollout \(call.word(0)) NAME")")
             }
@@ -118,11 +118,12 @@ enum ViewCommands {
             return model.openText(.describe(reference))
         },
         Command(
-            "ops [resume|cancel NAME]",
+            "operations [resume|cancel NAME]",
             "list the unfinished operations of every skep, and this console's requests",
-            aliases: ["operations", "history"],
+            aliases: ["ops", "history"],
             arguments: [.arguments(["cancel", "resume"]), .operation],
-            counts: 0...2
+            counts: 0...2,
+            yieldsPrefixes: true
         ) { model, call throws(PromptError) in
             call.arguments.isEmpty
                 ? model.openText(.operations) : try ClaimCommands.run(call, in: &model)

@@ -39,8 +39,9 @@ struct DiagnosticsFeature: ConsoleFeature {
 
     static let commands: [Command] = [
         Command(
-            "netcheck [NETWORK [IMAGE]]",
+            "network check [NETWORK [IMAGE]]",
             "check service discovery and subnets; --probe also sends packets from temporary containers",
+            aliases: ["netcheck"],
             arguments: [.network, .text],
             flags: ["--probe"],
             counts: 0...2

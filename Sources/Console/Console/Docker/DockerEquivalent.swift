@@ -17,7 +17,7 @@ struct DockerEquivalent {
     /// or `nil` if there is no equivalent.
     func text(in keymap: Keymap) -> LocalizedText? {
         guard CommandPlan.isFor(call) else {
-            return closest(Self.commands).map { "console command: :\($0.shownUsage)" }
+            return closest(Self.commands).map { "console command: :\($0.usage)" }
         }
         guard let action = closest(Self.changes), let position = action.contexts.first else {
             return nil

@@ -472,12 +472,13 @@ extension Painter {
 
     /// Returns the usage of the command being typed, once its name is recognized.
     private func usage(of prompt: Prompt) -> SafeText? {
-        let arguments = SharedName.resolved(
-            CommandArguments.split(PromptSpelling.withoutProgram(prompt.editor.text))
+        let arguments = CommandRegistry.joiningName(
+            of:
+                CommandArguments.split(PromptSpelling.withoutProgram(prompt.editor.text))
         )
         guard let first = arguments.first, let command = try? CommandRegistry.command(first) else {
             return nil
         }
-        return "\(command.shownUsage): \(command.summary.localized)".safe
+        return "\(command.usage): \(command.summary.localized)".safe
     }
 }

@@ -8,14 +8,14 @@ enum ForecastCommands {
     private static let verbs = [
         "activate", "demote", "deploy", "drain", "env", "fault", "force-new-cluster", "heal",
         "image", "join", "kill", "label", "leave", "pause", "pause-update", "promote", "rebalance",
-        "resume", "rm", "rollback",
-        "rotate", "safe-drain", "scale", "stack", "start", "update",
+        "restart", "resume", "rm", "rollback", "rotate", "safe-drain", "scale", "stack", "start",
     ]
 
     static let all: [Command] = [
         Command(
-            "whatif COMMAND …",
+            "what-if COMMAND …",
             "forecast the result of a command without running it, such as what-if drain node2",
+            aliases: ["whatif"],
             arguments: [.arguments(verbs), .text],
             counts: 1...20,
             takesOptions: true
@@ -44,10 +44,12 @@ enum ForecastCommands {
             return model.openWhy(.task(try resolver.task(call.word(0)).id))
         },
         Command(
-            "safe-drain NODE [--parallel N]",
-            "drain a node, starting replacements first, N per service at a time; or show progress",
+            "drain --safe NODE [--parallel N]",
+            "drain a node only if every replica can move, N per service at a time; or show progress",
+            aliases: ["safe-drain"],
             arguments: [.node, .text],
-            counts: 1...2
+            counts: 1...20,
+            takesOptions: true
         ) { model, call throws(PromptError) in
             try NodeCommands.drain(["--safe"] + call.arguments, call, in: &model)
         },

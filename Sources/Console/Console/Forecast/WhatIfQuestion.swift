@@ -46,7 +46,7 @@ package struct WhatIfQuestion: Sendable {
         }
         var effects: [ConsoleEffect] = []
         do throws(PromptError) {
-            effects = try model.run(words: ["whatif"] + command)
+            effects = try model.run(words: ["what-if"] + command)
         } catch {
             throw error.forShells
         }

@@ -162,9 +162,9 @@ enum ForwardActions {
 enum ForwardCommands {
     static let all: [Command] = [
         Command(
-            "forward [TASK PORT [LOCALPORT]]",
+            "port-forward [TASK PORT [LOCALPORT]]",
             "forward a local port to a task's container, or list the forwarded ports",
-            aliases: ["forwards", "port-forward"],
+            aliases: ["forward", "forwards"],
             arguments: [.task, .text, .text],
             counts: 0...3
         ) { model, call throws(PromptError) in

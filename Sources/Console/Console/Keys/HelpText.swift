@@ -194,7 +194,7 @@ enum HelpText {
 
     private static func line(_ command: Command) -> Line {
         var line: Line = [
-            Span("  " + column(command.shownUsage.safe, commandWidth), .key),
+            Span("  " + column(command.usage.safe, commandWidth), .key),
             Span(command.summary, .text),
         ]
         if !command.docker.isEmpty { line += Span("   $ " + command.docker, .dim) }

@@ -33,8 +33,9 @@ enum ServiceCommands {
             )
         },
         Command(
-            "image SERVICE=IMAGE",
+            "set image SERVICE=IMAGE",
             "change the image of a service",
+            aliases: ["image"],
             docker: "docker service update --image IMAGE SERVICE",
             arguments: [.service, .text],
             flags: ServiceFlag.allCases.map(\.rawValue),
@@ -62,8 +63,9 @@ enum ServiceCommands {
             )
         },
         Command(
-            "env SERVICE KEY=VALUE",
+            "set env SERVICE KEY=VALUE",
             "set an environment variable, or remove it with KEY-",
+            aliases: ["env"],
             docker: "docker service update --env-add KEY=VALUE SERVICE",
             arguments: [.service, .text],
             flags: auth,
@@ -76,15 +78,16 @@ enum ServiceCommands {
             return try model.ask(Change.environment, about: call.word(0), input: edit, call)
         },
         onService(
-            "update",
+            "rollout restart",
             "force an update, which replaces every task",
             "docker service update --force SERVICE",
             aliases: ["restart"],
             flags: auth
         ) { .forceUpdate($0) },
         Command(
-            "rollback SERVICE|STACK [--to N]",
+            "rollout undo SERVICE|STACK [--to N]",
             "roll back to the previous good release, or to the release with that number",
+            aliases: ["rollback"],
             docker: "skep rollout undo SERVICE",
             arguments: [.serviceOrStack, .text],
             counts: 1...3,
@@ -106,9 +109,10 @@ enum ServiceCommands {
             call throws(PromptError) in try model.ask(.cleanup(nil), call: call)
         },
         onService(
-            "resume",
+            "rollout resume",
             "resume a paused update",
             "skep rollout resume SERVICE",
+            aliases: ["resume"],
             flags: auth
         ) { .resumeUpdate($0) },
         Command(
@@ -145,10 +149,10 @@ enum ServiceCommands {
             }
         },
         onService(
-            "pause-update",
+            "rollout pause",
             "pause an update; resume continues it",
             "skep rollout pause SERVICE",
-            aliases: ["hold"],
+            aliases: ["pause-update", "hold"],
             flags: auth
         ) { .holdUpdate($0) },
     ]

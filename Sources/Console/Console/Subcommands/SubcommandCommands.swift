@@ -38,12 +38,12 @@ enum SubcommandCommands {
         Command(
             "upgrade plan VERSION",
             "list the known problems of a Docker version, and an order for the nodes",
-            arguments: [.arguments(["plan"]), .text],
-            counts: 2...2,
+            arguments: [.text],
+            counts: 1...1,
             yieldsPrefixes: true
         ) { model, call throws(PromptError) in
             try model.run(
-                subcommand: ["upgrade", call.word(0), "--to=\(call.word(1))"],
+                subcommand: ["upgrade", "plan", "--to=\(call.word(0))"],
                 title: "Plan an upgrade",
                 line: call.line
             )

@@ -35,11 +35,11 @@ enum Subcommands {
     /// Returns the words that run a typed command in a shell, or `nil` if only the console has it.
     static func shellWords(of typed: [String]) -> [String]? {
         if contains(typed) { return typed }
-        let arguments = SharedName.resolved(typed)
+        let arguments = CommandRegistry.joiningName(of: typed)
         guard let command = arguments.first.flatMap({ try? CommandRegistry.command($0) }) else {
             return nil
         }
-        let words = (command.sharedName?.words ?? [command.name]) + arguments.dropFirst()
+        let words = command.words + arguments.dropFirst()
         return contains(words) ? words : nil
     }
 }

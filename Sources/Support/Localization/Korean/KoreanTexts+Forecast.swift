@@ -10,8 +10,6 @@ extension KoreanTexts {
             실행
         forecast the result of a command without running it, such as what-if drain node2
             what-if drain node2처럼 명령의 결과만 예측, 실행하지 않음
-        drain a node, starting replacements first, N per service at a time; or show progress
-            노드 비우기, 서비스마다 N개씩 대체 태스크 먼저, 진행 중이면 보여 줌
         READY
             준비
         CPU/MEM

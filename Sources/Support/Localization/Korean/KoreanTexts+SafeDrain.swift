@@ -148,5 +148,7 @@ extension KoreanTexts {
             이 글로벌 서비스의 태스크를 실행하는 다른 노드가 없습니다
         its update is unfinished, and no task of the old release would remain
             업데이트가 끝나지 않았으며, 이전 릴리스의 태스크가 남지 않게 됩니다
+        drain a node only if every replica can move, N per service at a time; or show progress
+            모든 레플리카를 옮길 수 있을 때만 노드를 드레인(서비스당 한 번에 N개)하거나 진행 상황 표시
         """#
 }

@@ -62,7 +62,7 @@ struct LiveForecastTests {
         var live = try LiveCluster(managers: managers, workers: 0)
         try live.create("a") { $0.task.placement.constraints = ["node.labels.for==a"] }
         live.run(.seconds(20))
-        live.command("update a")
+        live.command("restart a")
         #expect(live.details.contains("with unfinished updates: a"))
     }
 

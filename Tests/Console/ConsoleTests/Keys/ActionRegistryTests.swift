@@ -83,7 +83,7 @@ struct ActionRegistryTests {
             #expect(help.contains { $0.contains(action.title.english) }, "\(action.id)")
         }
         for command in CommandRegistry.all {
-            #expect(help.contains { $0.contains(command.shownUsage) }, "\(command.name)")
+            #expect(help.contains { $0.contains(command.usage) }, "\(command.name)")
         }
     }
 

@@ -169,7 +169,7 @@ struct GuardTests {
         var demo = demo
         var driver = ConsoleDriver(demo.builder)
         driver.command("force")
-        driver.command("update worker")
+        driver.command("restart worker")
         for node in demo.nodes[1...2] {
             demo.builder.change(node) { $0.manager?.reachability = .unreachable }
         }
@@ -283,7 +283,7 @@ struct BoxTests {
 
     @Test func `shows and logs the engine's error message verbatim`() {
         var driver = ConsoleDriver(demo.builder)
-        driver.command("update worker")
+        driver.command("restart worker")
         driver.type("<enter>")
         driver.send(
             .outcome(OperationID(number: 1), .failure(.rpc(.failedPrecondition, "no way")))
@@ -293,7 +293,7 @@ struct BoxTests {
         driver.command("ops")
         let text = driver.text
         #expect(text.contains("Restart service worker"))
-        #expect(text.contains("by :update worker"))
+        #expect(text.contains("by :restart worker"))
         #expect(text.contains("$ docker service update --force worker"))
         #expect(text.contains(message))
     }
@@ -316,7 +316,7 @@ struct BoxTests {
 
     @Test func `keys do not reach the page behind a dialog`() {
         var driver = ConsoleDriver(demo.builder)
-        driver.command("update worker")
+        driver.command("restart worker")
         driver.type("jqd:z")
         #expect(driver.dialog != nil)
         #expect(driver.model.pages.path.count == 1)
@@ -334,7 +334,7 @@ struct BoxTests {
 
     @Test func `ctrl-c asks for confirmation while an operation is in progress`() {
         var driver = ConsoleDriver(demo.builder)
-        driver.command("update worker")
+        driver.command("restart worker")
         driver.type("<enter>")
         _ = driver.takeEffects()
         driver.type("^c")

@@ -55,7 +55,7 @@ struct JobStatusTests {
     @Test func `the update dialog says that a job reruns, and there is no rollout`() throws {
         let mode = ServiceMode.replicatedJob(maxConcurrent: 2, totalCompletions: 4)
         var live = try job(mode, ["sleep", "1d"])
-        live.command("update job")
+        live.command("restart job")
         #expect(live.text.contains("The job reruns from the start (total: 4, concurrent: 2)."))
         #expect(
             live.text.contains(
@@ -72,7 +72,7 @@ struct JobStatusTests {
     @Test func `a forecast lists each node of a global job and does not report convergence`() throws
     {
         var live = try job(.globalJob, ["sleep", "5"])
-        live.command("update job")
+        live.command("restart job")
         for node in 1...5 {
             #expect(live.details.contains("job on node\(node) new on node\(node)"))
         }

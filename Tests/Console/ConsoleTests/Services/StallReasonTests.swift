@@ -54,7 +54,7 @@ struct StallReasonTests {
             )
         )
         #expect(!live.text.contains("The task would run on"))
-        live.command("update a")
+        live.command("restart a")
         live.type("<enter>")
         live.run(.seconds(60))
         live.command("services")
@@ -77,7 +77,7 @@ struct StallReasonTests {
         #expect(!live.text.contains("The task would run on") && !live.text.contains("→"))
         if mode == nil { live.command("rollout app") }
         #expect(!live.text.contains("queued"))
-        live.command("update app")
+        live.command("restart app")
         if mode == nil { #expect(live.text.contains(replicas == nil ? "5 tasks: " : "1 task: ")) }
     }
 

@@ -199,7 +199,7 @@ struct RawTextTests {
 
     @Test func `the operations log's raw view includes each request and its result`() throws {
         var driver = ConsoleDriver(demo.builder)
-        driver.command("update worker")
+        driver.command("restart worker")
         driver.type("<enter>")
         driver.send(.outcome(OperationID(number: 1), .failure(.outOfSequence)))
         driver.type("<esc>")
@@ -210,7 +210,7 @@ struct RawTextTests {
         let operation = try #require(operations.first)
         #expect(operation["Title"]?.text == "Restart service worker")
         #expect(operation["Docker"]?.text == "docker service update --force worker")
-        #expect(operation["Origin"]?.text == ":update worker")
+        #expect(operation["Origin"]?.text == ":restart worker")
         #expect(operation["Outcome"]?.text == "refused")
         #expect(operation["Message"]?.text?.contains("update out of sequence") == true)
         #expect(operation["Time"]?.text.flatMap { WallTime(rfc3339: $0) } != nil)
