@@ -21,6 +21,13 @@ extension DialogBuilder {
             && (old?.tagged != new?.tagged || new?.digest != nil && old?.digest != new?.digest)
     }
 
+    /// Whether the service's labels ask for a canary, which an invalid label does too.
+    func declaresCanary(_ service: Service) -> Bool {
+        do { return try RolloutOptions().canaryPlan(labels: service.spec.labels) != nil } catch {
+            return true
+        }
+    }
+
     func canaryContents(_ service: Service, _ options: RolloutOptions, input: String)
         -> DialogContent
     {

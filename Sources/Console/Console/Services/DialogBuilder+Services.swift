@@ -49,6 +49,9 @@ extension DialogBuilder {
             contents.fieldError = "invalid image reference"
             return contents
         }
+        if declaresCanary(service), offersCanary(of: service, image: input) {
+            return canaryContents(service, RolloutOptions(), input: input)
+        }
         let old = RowReader.shortImage(service.spec.task.container.image)
         if cluster.snapshot.source == .simulated(name: "demo"), input == old,
             old.hasPrefix("diamol/numbers-api:")
@@ -65,6 +68,17 @@ extension DialogBuilder {
                 "The service already uses this image. To replace its tasks anyway, restart it (r).",
                 .dim
             )
+            return contents
+        }
+        if declaresCanary(service) {
+            // Only the registry knows whether the same tag is a new release.
+            var call = SubcommandCall(
+                ["set", "image", "\(service.name)=\(input)"],
+                title: contents.title
+            )
+            call.needsConfirmation = true
+            contents.addLine("The current digest of \(input) is resolved from the registry.")
+            (contents.action, contents.docker) = (DialogAction(running: call), call.commandLine)
             return contents
         }
         contents.use(plan(.unresolvedImage(input), of: service))

@@ -50,11 +50,8 @@ enum ServiceCommands {
             else { return try model.runSubcommand(call) }
             let service = try model.resolver().service(arguments.images[0].service)
             let rollout = arguments.canary.rollout
-            // The released spelling ignores the labels that declare a canary.
-            let steps =
-                rollout.steps
-                ?? (words == call.arguments ? service.spec.labels[CanaryPlan.stepsLabel] : nil)
-            let isCanary = steps.map { $0 != RolloutOptions.noCanary } ?? (rollout.bake != nil)
+            if rollout.steps == RolloutOptions.noCanary { return try model.runSubcommand(call) }
+            let isCanary = rollout.steps != nil || rollout.bake != nil
             let change: Change = isCanary ? .canary(service.id, rollout) : .image(service.id)
             return try model.ask(
                 change.with(call.flags),
