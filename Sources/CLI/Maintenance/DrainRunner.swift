@@ -26,7 +26,11 @@ struct DrainRunner: Sendable {
             progress.note("\(name) is already drained")
             return .done
         }
-        let check = try await DrainCheck(of: node, by: self, needsForecast: options.isStrict)
+        let check = try await DrainCheck(
+            of: node,
+            by: self,
+            needsForecast: options.isStrict || isDryRun
+        )
         guard check.refused.isEmpty else {
             check.explainRefusal(of: node, by: self)
             return .failed
@@ -36,7 +40,10 @@ struct DrainRunner: Sendable {
         where options.isStrict ? risk.kind == .downtime : risk.cause != .rejected {
             progress.warn(risk.message)
         }
-        if isDryRun { return .done }
+        if isDryRun {
+            if let expected = check.expected { progress.note(expected.summary) }
+            return .done
+        }
 
         let before = await session.snapshot()
         var replacements = RolloutWatch(

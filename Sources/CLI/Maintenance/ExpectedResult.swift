@@ -16,6 +16,7 @@ struct ExpectedResult {
     private let failing: ExistingFailures
 
     var warnings: [Risk] { risks.filter(\.needsWarning) }
+    var summary: String { "expected result: \(verdict.message)" }
 
     /// Names the services that are already failing, if it gets a progress line.
     init(

@@ -66,7 +66,7 @@ extension MaintenanceRunner {
         -> SkepExitCode
     {
         var end = SkepExitCode.done
-        for stop in plan.stops where stop.isSkipped != true {
+        for stop in plan.stopsToDrain {
             let check = try await MaintenanceCheck(of: stop.id, plan, nodes)
             if isDryRun, check.passes {
                 nodes.progress.warn("\(check.name): \(check.command ?? "")")

@@ -160,7 +160,7 @@ struct ChangeRunner: Sendable {
         where !known.contains(warning.text) && (isComplete || warning.cause != .rejected) {
             progress.warn(warning.message)
         }
-        if isComplete { progress.note("expected result: \(expected.verdict.message)") }
+        if isComplete { progress.note(expected.summary) }
         return expected.forecast.rejections.isEmpty ? .done : .failed
     }
 

@@ -3,6 +3,7 @@ import ClusterSession
 import Localization
 import NodeAccess
 import Operations
+import Reports
 import Stacks
 import SwarmModel
 import SwarmStore
@@ -41,9 +42,9 @@ struct ClaimRunner: Sendable {
         case .maintenance:
             let maintenance = try await MaintenanceRunner(locking: nodes, isDryRun: isDryRun)
             var plan = try await maintenance.interruptedPlan(command: command)
-            if isDryRun { return .done }
             plan.resume(isCommandDone: false)
             plan.drainOptions.accepted += runner.accepted.map(\.description)
+            if isDryRun { return try await MaintenanceRunner.check(plan, nodes, isDryRun: true) }
             return try await maintenance.run(plan)
         case .drain:
             guard let node else { throw CLIError("the node no longer exists") }
@@ -111,6 +112,7 @@ struct ClaimRunner: Sendable {
     }
 
     func cancel() async throws -> SkepExitCode {
+        if isDryRun { progress.note(claim.effectOfCanceling.english) }
         switch claim.kind {
         case .maintenance where isDryRun, .drain where isDryRun, .rebalance where isDryRun,
             .volumeMove where isDryRun:
@@ -191,7 +193,22 @@ struct ClaimRunner: Sendable {
         for name in deployment.released {
             progress.note("Keeping service \(name), which was changed after this deployment")
         }
-        if isDryRun { return .done }
+        if isDryRun {
+            let script = OperationDryRun(accepted: plan.acceptances) { _ in
+                StackDeployment(
+                    of: record.stack,
+                    plan,
+                    owner: .current(),
+                    describedBy: RolloutDescriber()
+                )
+            }
+            let expected = await ExpectedResult(before: store, progress) { () throws(EngineError) in
+                try await runner.session.rehearse(script)
+            }
+            for warning in expected?.warnings ?? [] { progress.warn(warning.message) }
+            if let expected { progress.note(expected.summary) }
+            return .done
+        }
         var wait = runner.wait
         wait.gates = gates
         let result = try await StackRunner(wait: wait).resume(plan, of: record.stack).result

@@ -48,35 +48,6 @@ struct ClaimFeature: ConsoleFeature {
     }
 }
 
-extension Claim {
-    var resumption: Change {
-        .subcommand(
-            SubcommandCall(["operations", "resume", name], title: "Resume \(name)"),
-            lines: [summary, "It continues with its original options."]
-        )
-    }
-
-    var cancellation: Change {
-        let effect: LocalizedText =
-            switch kind {
-            case .maintenance:
-                "The remaining nodes are not processed. The current node returns to service, unless it may be restarting."
-            case .drain, .rebalance:
-                "The specs and the node are restored. Tasks that have moved stay where they are."
-            case .volumeMove: "The service starts on the node that has its complete data."
-            case .deployment, .canary, .pause, .rollout:
-                "The update is rolled back to the last good release."
-            case .pin: "The pin is removed once the service runs on the node with its data."
-            }
-        return .subcommand(
-            SubcommandCall(["operations", "cancel", name], title: "Cancel \(name)"),
-            lines: [summary, effect]
-        )
-    }
-
-    private var summary: LocalizedText { "\(description): \(progress)" }
-}
-
 extension ConsoleModel {
     /// This console's subcommands that the page lists after the claims, newest first.
     private var listedSubcommands: [(id: OperationID, run: SubcommandRun)] {
@@ -172,7 +143,9 @@ enum ClaimCommands {
                 $0.claim.map { $0.state == .running ? "the operation is still running" : nil }
                     ?? "no unfinished operation is selected"
             },
-            perform: { model in model.selectedClaim.map { model.ask($0.resumption) } ?? [] }
+            perform: { model in
+                model.selectedClaim.map { model.resume($0, origin: model.origin) } ?? []
+            }
         ),
         Action(
             "operation.cancel",
@@ -183,7 +156,9 @@ enum ClaimCommands {
             risk: .change,
             docker: "skep operations cancel NAME",
             rejection: { $0.claim == nil ? "no unfinished operation is selected" : nil },
-            perform: { model in model.selectedClaim.map { model.ask($0.cancellation) } ?? [] }
+            perform: { model in
+                model.selectedClaim.map { model.cancel($0, origin: model.origin) } ?? []
+            }
         ),
     ]
 
@@ -195,13 +170,10 @@ enum ClaimCommands {
         guard call.arguments.count > 1, ["resume", "cancel"].contains(call.word(0)) else {
             throw PromptError("usage: operations [resume|cancel NAME]")
         }
-        guard let claim = model.claims.all.first(where: { $0.isNamed(call.word(1)) }) else {
-            throw PromptError("no such operation: \(call.word(1))")
-        }
-
-        return try model.ask(
-            call.word(0) == "resume" ? claim.resumption : claim.cancellation,
-            call: call
-        )
+        let claim = try model.claim(named: call.word(1))
+        if let reason = model.situation.stallReason { throw PromptError(reason) }
+        let origin = (":" + call.line).safe
+        return call.word(0) == "resume"
+            ? model.resume(claim, origin: origin) : model.cancel(claim, origin: origin)
     }
 }

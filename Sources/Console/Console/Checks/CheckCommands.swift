@@ -46,7 +46,8 @@ enum CheckActions {
             keys: [.enter],
             in: [.problems],
             rejection: {
-                $0.problem?.fix == nil && $0.problem?.object == nil && $0.problem?.isFold != true
+                $0.problem?.fix?.opensDialog != true && $0.problem?.object == nil
+                    && $0.problem?.isFold != true
                     ? "skep cannot send a fix for this problem" : nil
             },
             perform: { $0.openSelectedProblem() }
@@ -65,14 +66,15 @@ enum CheckActions {
         ),
         Action(
             "problem.why",
-            "Explain the state of the service",
+            "Explain the state of the service or node",
             hint: "why",
             keys: [.character("w")],
             in: [.problems],
             rejection: {
-                $0.problem?.object?.service == nil ? "this problem is not about a service" : nil
+                $0.problem?.object?.service == nil && $0.problem?.object?.node == nil
+                    ? "this problem is not about a service or node" : nil
             },
-            perform: { $0.openDetailsOfProblem() }
+            perform: { $0.explainProblem() }
         ),
     ]
 }
@@ -147,10 +149,18 @@ extension ConsoleModel {
 
     fileprivate mutating func openSelectedProblem() -> [ConsoleEffect] {
         if selectedProblem?.isFold == true { return toggleRisks() }
-        guard let command = selectedProblem?.fix?.command, situation.stallReason == nil else {
-            return openDetailsOfProblem()
+        guard let fix = runnableFix else { return openDetailsOfProblem() }
+        do { return try run(fix) } catch {
+            toast(error.message.safe, .warning)
+            return []
         }
-        return runOrWarn(String(command.text.trimmingPrefix("skep ")))
+    }
+
+    /// The selected problem's first fix, unless the console cannot run it now.
+    var runnableFix: Fix? {
+        guard let fix = selectedProblem?.fix else { return nil }
+        if case .readLogs? = fix.steps.first { return fix }
+        return fix.opensDialog && situation.stallReason == nil ? fix : nil
     }
 
     private mutating func toggleRisks() -> [ConsoleEffect] {
@@ -173,11 +183,22 @@ extension ConsoleModel {
 
     fileprivate mutating func openDetailsOfProblem() -> [ConsoleEffect] {
         guard let problem = selectedProblem, let cluster else { return [] }
-        if let service = problem.object?.service {
-            return openWhy(cluster.openQuestion(about: service))
+        if case .askWhy(let name)? = problem.fix?.steps.first,
+            let service = cluster.store.service(named: name)
+        {
+            return openWhy(cluster.openQuestion(about: service.id))
         }
+        if problem.object?.service != nil { return explainProblem() }
+        if case .explain? = problem.fix?.steps.first { return explainProblem() }
         if problem.kind == .disk { return openText(.storage(.disks(problem.object?.node))) }
         return problem.object.map { openText(.describe($0)) } ?? []
+    }
+
+    fileprivate mutating func explainProblem() -> [ConsoleEffect] {
+        guard let object = selectedProblem?.object, let cluster else { return [] }
+        if let service = object.service { return openWhy(cluster.openQuestion(about: service)) }
+        guard let name = object.node.map({ cluster.store.argument(for: $0) }) else { return [] }
+        return begin(SubcommandCall(["why", name], title: "why \(name)"), origin: origin)
     }
 
     /// The time of the next refresh of the checks page, or `nil` if the page is not visible.

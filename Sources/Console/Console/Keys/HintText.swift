@@ -19,8 +19,8 @@ extension ConsoleModel {
         case ("node.role", _): situation.node?.spec.role == .manager ? "demote" : "promote"
         case ("problem.fix", .text(let page)) where selectedProblem?.isFold == true:
             page.showsRisks ? "hide" : "show"
-        case ("problem.fix", _)
-        where selectedProblem?.fix == nil || situation.stallReason != nil: "details"
+        case ("problem.fix", _) where runnableFix == nil: "details"
+        case ("problem.fix", _) where runnableFix?.opensDialog == false: "logs"
         default: action.hint
         }
     }

@@ -147,7 +147,9 @@ enum MaintenanceCommands {
             "skep operations cancel maintenance",
             rejection: { $0.claim == nil && !$0.isRefused ? "no maintenance is in progress" : nil }
         ) { maintenanceStatus in
-            maintenanceStatus.claim.map(\.cancellation)
+            maintenanceStatus.claim.map {
+                .subcommand($0.cancellation, lines: [$0.summary, $0.effectOfCanceling])
+            }
                 ?? .subcommand(
                     SubcommandCall(["maintenance", "--forget"], title: "Cancel the maintenance")
                 )
@@ -208,6 +210,20 @@ extension ConsoleModel {
 }
 
 extension DialogBuilder {
+    /// Warns of what the rest of an interrupted maintenance stops, in the cluster as it is now.
+    func addOutages(ofResuming call: SubcommandCall, to contents: inout DialogContent) {
+        let words = call.arguments.prefix { $0 != "--" }
+        guard call.isMaintenance, words.contains(where: ["--resume", "resume"].contains),
+            var plan = MaintenanceRecord(in: store)?.plan
+        else { return }
+        if words.contains("--skip-node") { plan.skipNode() }
+        plan.resume(isCommandDone: words.contains("--skip-command"))
+        for node in plan.stopsToDrain.compactMap({ NodeID($0.id).flatMap(store.node) }) {
+            let stopped = plan.servicesToStop(on: node.id, in: store)
+            _ = addOutages(duringMaintenanceOf: node, stopping: stopped, to: &contents)
+        }
+    }
+
     func maintenanceContents(_ ids: [NodeID], input: String) -> DialogContent {
         let nodes = ids.compactMap { store.node($0) }
         guard !nodes.isEmpty else { return Self.gone("node") }
@@ -239,11 +255,10 @@ extension DialogBuilder {
         }
         contents.addLine("In a command, {} is the hostname: ssh {} sudo reboot")
         let stopped = nodes.flatMap(servicesWithData).map(\.name).uniqued()
-        for name in stopped {
-            contents.warn("\(name) stays with its data, and is down until its node is back")
-        }
         var options = stopped.map { "--stop-in-place=\($0)" }
-        options += nodes.flatMap { addOutages(duringMaintenanceOf: $0, to: &contents) }
+        options += nodes.flatMap {
+            addOutages(duringMaintenanceOf: $0, stopping: servicesWithData(on: $0), to: &contents)
+        }
         for node in nodes {
             for risk in Risk.quorum(without: node, cluster.snapshot.managers) {
                 contents.warn(risk.text)

@@ -219,14 +219,20 @@ extension DialogBuilder {
     /// Names the services that a maintenance takes down although they have no local volume.
     ///
     /// - Returns: The options with which the maintenance does what these warnings announce.
-    func addOutages(duringMaintenanceOf node: Node, to contents: inout DialogContent)
+    func addOutages(
+        duringMaintenanceOf node: Node,
+        stopping stopped: [Service],
+        to contents: inout DialogContent
+    )
         -> [String]
     {
         var options: [String] = []
-        let stopped = servicesWithData(on: node).map(\.id)
+        for service in stopped {
+            contents.warn("\(service.name) stays with its data, and is down until its node is back")
+        }
         let ids = store.tasks(on: node.id).filter(\.isServing).map(\.serviceID).uniqued()
         for service in ids.compactMap({ store.service($0) }).sorted(by: { $0.name < $1.name })
-        where !stopped.contains(service.id) && !service.spec.mode.isJob {
+        where !stopped.contains(where: { $0.id == service.id }) && !service.spec.mode.isJob {
             let isOnlyTask = store.tally(of: service.id).desired == 1
             if service.isGlobal ? isOnlyTask : service.isBound(to: node.id, in: store) {
                 contents.warn(

@@ -1,3 +1,4 @@
+import Basics
 import Cells
 import Grammar
 import Localization
@@ -64,15 +65,24 @@ extension ConsoleModel {
             throw PromptError("the console has no stdin or stdout: name a file instead of -")
         }
         let name = words.prefix { !$0.hasPrefix("-") }.prefix(3).joined(separator: " ")
-        var call = SubcommandCall(words, title: title ?? LocalizedText(named: name))
+        let call = SubcommandCall(words, title: title ?? LocalizedText(named: name))
         let origin = (":" + line).safe
         if call.isChange,
             let reason = words[0] == "recover" ? situation.whyReadOnly : situation.stallReason
         {
             throw PromptError(reason)
         }
-        // The board has no place for a preview.
-        if call.isMaintenance { return ask(.subcommand(call), origin: origin) }
+        return confirm(call, origin: origin)
+    }
+
+    /// Starts a subcommand, whose own preview becomes the dialog if it changes the cluster.
+    ///
+    /// The board of a maintenance has no place for a preview, so its dialog shows `lines`.
+    mutating func confirm(_ call: SubcommandCall, lines: [LocalizedText] = [], origin: SafeText)
+        -> [ConsoleEffect]
+    {
+        if call.isMaintenance { return ask(.subcommand(call, lines: lines), origin: origin) }
+        var call = call
         call.needsConfirmation = call.isChange
         return begin(call, origin: origin)
     }

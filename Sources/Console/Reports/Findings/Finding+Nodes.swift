@@ -79,7 +79,8 @@ extension Finding {
 
     private static func fixes(forAbsent node: Node, in cluster: ClusterState) -> [Fix] {
         let check = Fix(
-            "check the machine and its connection to the managers with skep why \(QuotedCommand.quoted(cluster.store.argument(for: node.id)))"
+            "check the machine and its connection to the managers",
+            .explain(node: cluster.store.argument(for: node.id))
         )
         guard node.status.state == .down, cluster.snapshot.managers.hasQuorum else {
             return [check]
@@ -88,10 +89,6 @@ extension Finding {
             "if it is permanently lost, remove it",
             .removing(node, in: cluster.store)
         )
-        // Enter must not lead to the removal of a node that may have the only copy of some data.
-        let hasData = cluster.store.tasks(on: node.id).contains {
-            cluster.store.service($0.serviceID)?.spec.hasVolumes == true
-        }
-        return [check, removal.needingInput(hasData)]
+        return [check, removal]
     }
 }

@@ -124,12 +124,10 @@ package struct Finding: Hashable, Sendable {
     /// The message, followed by the operation and its owner.
     package var explanation: LocalizedText { operation.map { "\(text) (\($0.signature))" } ?? text }
 
-    /// The fix that Enter offers.
+    /// The first fix, if it changes the cluster and needs no decision.
     ///
-    /// It never skips to a later command, which can be a worse choice.
-    package var dialogFix: Fix? {
-        fixes.first { $0.command != nil }.flatMap { $0.opensDialog ? $0 : nil }
-    }
+    /// It never skips to a later one, which can be a worse choice.
+    package var dialogFix: Fix? { fixes.first.flatMap { $0.opensDialog ? $0 : nil } }
 
     /// The subject and its status, such as `shop_api restarting`.
     package var brief: SafeText {

@@ -14,7 +14,7 @@ package struct ProblemList: Sendable {
         package let object: ObjectReference?
         /// Whether the row is above the risks and notes.
         package let isUrgent: Bool
-        /// The fix whose dialog Enter opens.
+        /// The first printed fix, which Enter runs.
         package let fix: Fix?
         /// The services of the finding's whole chain, and the time of its first failure.
         package let chain: (services: [ServiceID], start: Moment?)
@@ -126,7 +126,7 @@ package struct ProblemList: Sendable {
                 key: key,
                 object: finding.subject.reference ?? finding.objects.first?.reference,
                 isUrgent: finding.needsAttention,
-                fix: finding.dialogFix,
+                fix: finding.fixes.first,
                 chain: isNext
                     ? rows[rows.count - 1].chain
                     : (

@@ -96,6 +96,7 @@ extension Fix {
         case shell(QuotedCommand)
         case readLogs(service: String)
         case askWhy(service: String)
+        case explain(node: String)
         /// The user makes another node eligible for a service, for which there is no command.
         case addNode
 
@@ -128,7 +129,7 @@ extension Fix {
 extension Fix.Step {
     fileprivate var changesCluster: Bool {
         switch self {
-        case .shell, .readLogs, .askWhy, .addNode: false
+        case .shell, .readLogs, .askWhy, .explain, .addNode: false
         default: true
         }
     }
@@ -150,7 +151,7 @@ extension Fix.Step {
         case .cleanUp: "skep cleanup"
         case .run(let command), .shell(let command): command
         case .readLogs(let service): "skep logs \(service)"
-        case .askWhy(let service): "skep why \(service)"
+        case .askWhy(let name), .explain(let name): "skep why \(name)"
         case .addNode: nil
         }
     }

@@ -132,6 +132,11 @@ package struct MaintenancePlan: Hashable, Codable, Sendable {
     /// The node that is in progress or comes next, or `nil` once all nodes are done.
     package var current: Stop? { stops.first { $0.step != .done } }
 
+    /// The nodes whose tasks have yet to move or stop.
+    package var stopsToDrain: [Stop] {
+        stops.filter { $0.isSkipped != true && [.waiting, .draining].contains($0.step) }
+    }
+
     package var hasStarted: Bool { stops.contains { $0.step != .waiting } }
 
     package var doneCount: Int { stops.count { $0.step == .done } }

@@ -92,8 +92,6 @@ extension KoreanTexts {
             서비스 이름은 그 서비스가 연결된 네트워크에서만 조회됩니다
         this problem affects no service
             이 문제는 서비스에 영향을 주지 않습니다
-        this problem is not about a service
-            이 문제는 서비스에 관한 것이 아닙니다
         through Traefik (%@)
             Traefik(%@) 경유
         use 127.0.0.1 in the health check, because the service's own name %@ leads only to healthy tasks
@@ -106,8 +104,6 @@ extension KoreanTexts {
             적어도 %@에서 사용
         %@ of %@ addresses are in use
             주소 %2$@개 중 %1$@개 사용 중
-        check the machine and its connection to the managers with skep why %@
-            skep why %@ 명령으로 컴퓨터와 매니저 연결을 확인하세요
         no error of %@ has named it
             %@의 오류 중 이 서비스를 언급한 것이 없습니다
         %@ logged errors that name it before its last update, which may have fixed them
@@ -134,5 +130,11 @@ extension KoreanTexts {
             다시 실패하면:
         Swarm would choose %@, which could not start the last task: %@
             스웜이 선택할 노드는 %@인데, 이 노드는 마지막 태스크를 시작하지 못했습니다: %@
+        check the machine and its connection to the managers
+            컴퓨터와 매니저 연결을 확인하세요
+        this problem is not about a service or node
+            이 문제는 서비스나 노드에 관한 것이 아닙니다
+        Explain the state of the service or node
+            서비스 또는 노드의 상태 설명
         """#
 }
