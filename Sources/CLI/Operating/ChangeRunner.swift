@@ -85,15 +85,22 @@ struct ChangeRunner: Sendable {
         finish: ((RolloutWatch) async throws -> SkepExitCode)?
     ) async throws -> SkepExitCode {
         var sent: [ServiceID: ServiceSpec] = [:]
-        for (request, plan) in work {
-            for command in try await session.send(
-                plan,
-                of: request,
-                accepting: accepted,
-                inventories: inventories,
-                options: options,
-                progress
-            ) {
+        for (index, (request, plan)) in work.enumerated() {
+            let applied: [ClusterCommand]
+            do {
+                applied = try await session.send(
+                    plan,
+                    of: request,
+                    accepting: accepted,
+                    inventories: inventories,
+                    options: options,
+                    progress
+                )
+            } catch {
+                reportHalfway(work, at: index, in: store)
+                throw error
+            }
+            for command in applied {
                 if let id = command.service { sent[id] = command.resultingSpec(in: store) }
             }
             if let result = plan.draft.result { progress.note(result) }
@@ -106,6 +113,28 @@ struct ChangeRunner: Sendable {
         )
         if let finish { return try await finish(watch) }
         return try await output.finish(wait.wait(for: watch), after: progress)
+    }
+
+    /// Says how to finish or revert a change whose request at `index` has failed.
+    private func reportHalfway(
+        _ work: [(request: any ChangeRequest, plan: ChangePlan)],
+        at index: Int,
+        in store: Store
+    ) {
+        let changed = work[..<index].filter { !$0.plan.commands.isEmpty }
+        guard !changed.isEmpty else { return }
+        let rest = work[index...].filter { !$0.plan.commands.isEmpty }
+        progress.warn("Changed: \(changed.map(\.plan.draft.subject).joined(separator: ", "))")
+        progress.warn("Not changed: \(rest.map(\.plan.draft.subject).joined(separator: ", "))")
+        let undo = changed.compactMap { ($0.request as? ServiceRequest)?.undoCommand(in: store) }
+        // A second restart or undo would change the first services again.
+        guard undo.count == changed.count else {
+            return progress.warn(
+                "To finish, run the command for the services that were not changed."
+            )
+        }
+        progress.warn("To finish, run the command again.")
+        progress.warn("To undo it, run: \(undo.map(\.text).uniqued().joined(separator: " && "))")
     }
 
     /// Names the services that still have a temporary update config when the work ends.
