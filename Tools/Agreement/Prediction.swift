@@ -40,8 +40,7 @@ extension Prediction {
         let forecast = json["Expected"] ?? json
         guard let severity = forecast[path: "Severity"].text else { return }
         warns = severity != "well"
-        isRejected = isRejected || !forecast[path: "Refusals"].elements.isEmpty
-        if let reason = forecast[path: "Refused"].text, !isRejected {
+        if let reason = forecast[path: "Refusal"].text, !isRejected {
             isRejected = true
             refusedRisk = reason.firstMatch(of: #/--accept (\w+)/#).map { String($0.1) }
         }

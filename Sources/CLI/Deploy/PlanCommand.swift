@@ -62,7 +62,7 @@ struct PlanCommand: ScriptCommand {
     }
 }
 
-/// A plan as text or as JSON with the schema `skep.plan/1`.
+/// A plan as text or as JSON with the schema `skep.plan/2`.
 struct PlanResponse {
     let plan: StackPlan
     let stack: String
@@ -85,7 +85,7 @@ struct PlanResponse {
     private var items: [StackPlan.Item] { plan.items.filter { $0.change != .unchanged } }
 
     var response: CommandReport {
-        var response = CommandReport(schema: "skep.plan/1", list: "Changes", titles: [])
+        var response = CommandReport(schema: "skep.plan/2", list: "Changes", titles: [])
         let overwrittenChanges = OverwrittenChanges(of: stack, in: store)
         response.rows = items.map { row($0, overwrittenChanges: overwrittenChanges.fields(of: $0)) }
         response.quietLines = ["\(index)"]

@@ -88,7 +88,7 @@ struct NetworkCheckCommand: ScriptCommand {
     private static func response(_ report: NetworkReport, _ text: NetworkText, _ store: Store)
         -> CommandReport
     {
-        var response = CommandReport(schema: "skep.network/1", list: "Findings", titles: [])
+        var response = CommandReport(schema: "skep.network/2", list: "Findings", titles: [])
         let causes = report.causes
         let paths = report.checked.union(report.probed).filter { $0.from != $0.to }
             .sorted { ($0.from, $0.to) < ($1.from, $1.to) }

@@ -71,20 +71,16 @@ extension Finding {
         }
     }
 
-    /// The finding as it appears in JSON output.
-    var json: JSONValue {
-        [
-            "Severity": .string(severity.rawValue), "Kind": .string(kind.name),
-            "ID": .string(id), "Name": .string(name), "Message": .string(message),
-            "Reason": .string(reason), "Fix": .string(fixes.text.english),
-            "LikelyCause": .string(origin?.root.name ?? ""),
-            "Change": .string(change?.text.english ?? ""), "Log": .string(logLine ?? ""),
-        ]
-    }
+    var json: JSONValue { FindingGroup(self).json }
 }
 
 extension JSONValue {
     static func strings(_ values: [String]) -> JSONValue { .array(values.map { .string($0) }) }
+
+    /// The one shape of a refusal in JSON output.
+    static func refusal(_ reasons: [String]) -> JSONValue {
+        reasons.isEmpty ? .null : .string(reasons.joined(separator: "; "))
+    }
 
     static func seconds(_ duration: Duration) -> JSONValue {
         let tenths = duration.nanoseconds / 100_000_000

@@ -134,7 +134,7 @@ struct StatusCommand: ScriptCommand {
     }
 
     static func checksResponse(_ checks: FindingList) -> CommandReport {
-        var response = CommandReport(schema: "skep.checks/1", list: "Findings", titles: [])
+        var response = CommandReport(schema: "skep.checks/2", list: "Findings", titles: [])
         response.facts = [
             .init(key: "Status", value: .string(checks.severity?.rawValue ?? "well")),
             .init(key: "Answer", value: .string(checks.response.english)),
@@ -145,35 +145,9 @@ struct StatusCommand: ScriptCommand {
 
     static func rows(of findings: [Finding]) -> [CommandReport.Row] {
         FindingGroup.all(of: findings).map { group in
-            let first = group.first
-            return CommandReport.Row(
-                name: first.checkName,
-                json: [
-                    "Severity": .string(first.severity.rawValue),
-                    "Check": .string(first.checkName),
-                    "Message": .string(group.message.english),
-                    "Reason": .string(first.reason),
-                    "WayOut": .string(group.fixes.text.english),
-                    "Objects": .array(group.findings.flatMap(objects)),
-                ],
-                cells: []
-            )
-        }
-    }
-
-    private static func objects(of finding: Finding) -> [JSONValue] {
-        // Scripts run this command, so it is docker's, and only one that needs no decision.
-        let isRoutine = finding.kind.title != nil && finding.kind.scope != .swarm
-        let command = isRoutine ? finding.dialogFix?.dockerCommand : nil
-        return finding.objects.compactMap { object in
-            object.reference.map { reference in
-                [
-                    "Kind": .string(ClusterState.kindWord(of: reference)),
-                    "ID": .string(reference.fullID), "Name": .string(object.name),
-                    "Detail": .string(object.detail.english),
-                    "Command": .string(command?.text ?? ""),
-                ]
-            }
+            var row = CommandReport.Row(name: group.first.checkName, json: [:], cells: [])
+            if case .object(let members) = group.json { row.json = members }
+            return row
         }
     }
 

@@ -4,7 +4,9 @@ import ClusterSession
 import Console
 import Grammar
 import POSIX
+import Reports
 import SwarmModel
+import SwarmStore
 
 struct NodesCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
@@ -70,12 +72,8 @@ struct TableOptions: ParsableArguments {
     func print(_ list: String, of name: String? = nil, in console: HostingConsole?) async throws {
         let progress = ProgressLine(output, in: console)
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
-            let table = try PrintedTable(
-                list.lowercased(),
-                of: name,
-                in: await session.snapshot(),
-                at: .now
-            )
+            let snapshot = await session.snapshot()
+            let table = try PrintedTable(list.lowercased(), of: name, in: snapshot, at: .now)
             var report = CommandReport(
                 schema: "skep.\(list.lowercased())/1",
                 list: list,
@@ -88,10 +86,43 @@ struct TableOptions: ParsableArguments {
                     cells: entry.cells.map { .init($0) }
                 )
                 row.json = entry.fields.map { .init(key: $0.key, value: .string($0.value)) }
+                row.json += snapshot.figures(of: entry.reference).map {
+                    .init(key: $0.key, value: $0.value)
+                }
                 return row
             }
             try output.print(report, after: progress)
             return .done
         }
+    }
+}
+
+extension ClusterSnapshot {
+    /// The numbers and times that a script would otherwise have to parse from the table's text.
+    fileprivate func figures(of reference: ObjectReference) -> KeyValuePairs<String, JSONValue> {
+        func time(_ moment: Moment) -> JSONValue { .string(wallTime(of: moment).rfc3339) }
+        if let service = reference.service.flatMap(store.service) {
+            let counts = ReplicaCounts(of: service, in: store)
+            return [
+                "Running": JSONValue(counts.present), "Wanted": JSONValue(counts.desired),
+                "Lost": JSONValue(counts.lost), "CreatedAt": time(service.meta.createdAt),
+                "UpdatedAt": time(service.meta.updatedAt),
+            ]
+        }
+        if let node = reference.node.flatMap(store.node) {
+            let running =
+                node.status.state == .down ? 0 : store.tasks(on: node.id).count(where: \.isServing)
+            return [
+                "Running": JSONValue(running), "CreatedAt": time(node.meta.createdAt),
+                "UpdatedAt": time(node.meta.updatedAt),
+            ]
+        }
+        guard case .task(let id) = reference, let task = store.task(id) else { return [:] }
+        let exitCode = task.isDead ? task.status.container?.exitCode : nil
+        return [
+            "Slot": task.slot == 0 ? .null : .number("\(task.slot)"),
+            "ExitCode": exitCode.map { .number("\($0)") } ?? .null,
+            "CreatedAt": time(task.meta.createdAt), "UpdatedAt": time(task.meta.updatedAt),
+        ]
     }
 }

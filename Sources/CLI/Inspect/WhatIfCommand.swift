@@ -77,7 +77,7 @@ struct WhatIfCommand: ScriptCommand {
                 before: snapshot.store,
                 inventories: inventories
             )
-            var response = CommandReport(schema: "skep.what-if/1", list: nil, titles: [])
+            var response = CommandReport(schema: "skep.what-if/2", list: nil, titles: [])
             var row = CommandReport.Row(name: expected.verdict.message, json: [:], cells: [])
             let json = expected.json(question: question.title, rejection: question.rejection)
             if case .object(let members) = json { row.json = members }

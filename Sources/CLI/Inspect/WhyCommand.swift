@@ -123,11 +123,11 @@ struct WhyCommand: ScriptCommand {
             ? await NodeEngines.using(session) { await $0.contact(with: node) } : nil
         let findings = FindingList(cluster).all.filter { $0.id == node.id.description }
         let why = NodeWhy(node, contact: contact, findings: findings, in: cluster)
-        var response = CommandReport(schema: "skep.why-node/1", list: "Findings", titles: [])
+        var response = CommandReport(schema: "skep.why-node/2", list: "Findings", titles: [])
         response.facts = [
             .init(key: "NodeID", value: .string(node.id.description)),
             .init(key: "Answer", value: .string(why.answer.english)),
-            .init(key: "WayOut", value: .string(why.fixes.text.english)),
+            .init(key: "Fix", value: .string(why.fixes.text.english)),
         ]
         response.rows = StatusCommand.response(findings, listed: findings, summary: []).rows
         let printing = PagePrinting(output: output, progress: progress)

@@ -90,14 +90,14 @@ struct DrainCommand: ScriptCommand {
         let check = try await DrainCheck(of: node, by: runner, needsForecast: true)
         let (risks, refused) = (check.risks, check.refused)
         var response = CommandReport(
-            schema: "skep.drain/1",
+            schema: "skep.drain/2",
             list: "Risks",
             titles: risks.isEmpty ? [] : ["", "RISK", "IMPACT"]
         )
         let question = "\(safe ? "Safe drain of" : "Drain") node \(node.displayName)"
         response.facts = [
             .init(key: "Node", value: .string(node.displayName)),
-            .init(key: "IsRefused", value: .bool(!refused.isEmpty)),
+            .init(key: "Refusal", value: .refusal(refused.map(\.message))),
             .init(key: "IsSafe", value: .bool(safe)),
             .init(
                 key: "Expected",

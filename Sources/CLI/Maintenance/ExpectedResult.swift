@@ -58,11 +58,10 @@ struct ExpectedResult {
         [
             "Question": .string(question), "Answer": .string(verdict.message),
             "Severity": .string(verdict.severity?.rawValue ?? "well"),
-            "Refused": rejection.map { .string($0) } ?? .null,
+            "Refusal": .refusal([rejection].compactMap(\.self) + forecast.rejections),
             "Basis": .string(forecast.basis.rawValue),
             "Seconds": .seconds(forecast.duration),
             "IsSettled": .bool(forecast.isSettled),
-            "Refusals": .strings(forecast.rejections),
             "Obstacles": .strings(forecast.obstacles.map(\.message)),
             "Warnings": .array(risks.map(Self.warning)),
             "AlreadyFailing": .strings(failing.names),

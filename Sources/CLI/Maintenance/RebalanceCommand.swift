@@ -128,7 +128,7 @@ struct RebalanceRunner {
         -> CommandReport
     {
         var response = CommandReport(
-            schema: "skep.rebalance/1",
+            schema: "skep.rebalance/2",
             list: "Moves",
             titles: work.moves.isEmpty ? [] : ["SERVICE", "FROM", "TO"]
         )
@@ -143,7 +143,7 @@ struct RebalanceRunner {
                     }
                 )
             ),
-            .init(key: "Troubles", value: .strings(problems)),
+            .init(key: "Refusal", value: .refusal(problems)),
         ]
         func name(_ node: NodeID) -> String { store.node(node)?.displayName ?? node.description }
         response.rows = work.moves.map { move in

@@ -41,7 +41,7 @@ struct CommandReport {
         }
     }
 
-    /// The name and version of the JSON schema, such as `skep.plan/1`.
+    /// The name and version of the JSON schema, such as `skep.plan/2`.
     ///
     /// The version increases when a key is removed or changes its meaning.
     let schema: String

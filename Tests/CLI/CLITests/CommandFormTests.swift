@@ -63,8 +63,8 @@ struct CommandFormTests {
         let forecast = try await swarm.skep("what-if", "node2 fails", "--format", "json")
         #expect(
             keys(try JSONValue(bytes: Array(forecast.output.utf8))) == [
-                "Schema", "Question", "Answer", "Severity", "Refused", "Basis", "Seconds",
-                "IsSettled", "Refusals", "Obstacles", "Warnings", "AlreadyFailing", "Services",
+                "Schema", "Question", "Answer", "Severity", "Refusal", "Basis", "Seconds",
+                "IsSettled", "Obstacles", "Warnings", "AlreadyFailing", "Services",
                 "Tasks", "Managers",
             ]
         )
@@ -102,10 +102,13 @@ struct CommandFormTests {
         #expect(checks.code == 1)
         let report = try JSONValue(bytes: Array(checks.output.utf8))
         #expect(keys(report) == ["Schema", "Status", "Answer", "Findings"])
-        #expect(report["Schema"] == "skep.checks/1" && report["Status"] == "warning")
+        #expect(report["Schema"] == "skep.checks/2" && report["Status"] == "warning")
         #expect(
             keys(first(report["Findings"]))
-                == ["Severity", "Check", "Message", "Reason", "WayOut", "Objects"]
+                == [
+                    "Severity", "Kind", "Check", "ID", "Name", "Message", "Reason", "Fix",
+                    "LikelyCause", "Change", "Log", "Objects",
+                ]
         )
         #expect(try await swarm.skep("status", "--checks").output.contains("Fix"))
 
@@ -115,7 +118,7 @@ struct CommandFormTests {
         #expect(try await swarm.skep("activate", "node3").code == 0)
         let plan = try await swarm.skep("rebalance", "--dry-run", "--format", "json")
         let moves = try JSONValue(bytes: Array(plan.output.utf8))
-        #expect(keys(moves) == ["Schema", "Answer", "Staying", "Troubles", "Moves"])
+        #expect(keys(moves) == ["Schema", "Answer", "Staying", "Refusal", "Moves"])
         #expect(keys(first(moves["Moves"])) == ["Service", "From", "To"], "\(plan.output)")
         let done = try await swarm.skep("rebalance")
         #expect(done.code == 0 && done.errors.hasSuffix("1 of 1 tasks moved\n"), "\(done.errors)")

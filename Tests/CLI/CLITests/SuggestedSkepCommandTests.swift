@@ -23,7 +23,7 @@ struct SuggestedSkepCommandTests {
 
     /// Returns the fixes of a check's errors and warnings.
     private func advice(_ check: String) async throws -> String {
-        let format = "{{.Check}} {{.Severity}} {{.WayOut}}"
+        let format = "{{.Check}} {{.Severity}} {{.Fix}}"
         return try await swarm.skep("status", "--checks", "--format", format).output
             .split(separator: "\n").filter { $0.hasPrefix(check) && !$0.hasPrefix(check + " note") }
             .joined(separator: ", ")

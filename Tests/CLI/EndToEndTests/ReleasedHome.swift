@@ -13,6 +13,11 @@ struct ReleasedHome {
         "Basis", "Index", "Deploy", "Image", "IsRefused", "ExitCode",
     ]
 
+    /// The schemas and keys whose replacements the changelog lists.
+    private static var replacedKeys: Regex<Substring> {
+        #/^Schema=skep\.(?:checks|network|why-node|what-if|drain|rebalance|plan)/1$|(?:^|\.)(?:WayOut|IsRefused|Refused|Refusals|Troubles)(?:=|$)/#
+    }
+
     let home: Home
 
     /// Unpacks an archive, or only one of its directories.
@@ -55,7 +60,7 @@ struct ReleasedHome {
             let result = try pipeline.run("skep \(line) --format json")
             #expect(Int(result.code) == record["code"] as? Int, "\(line): \(result.errors)")
             let lost = try missing(record["output"], in: result.output, keys: Self.stableKeys)
-            #expect(lost == [], "\(line)")
+            #expect(lost.filter { !$0.contains(Self.replacedKeys) } == [], "\(line)")
         }
     }
 

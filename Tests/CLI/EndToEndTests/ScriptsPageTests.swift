@@ -54,7 +54,7 @@ extension EndToEndTests {
                 let Schema: String, Index: Int, Restarts: Int, Changes: [Change]
             }
             let found = try JSONDecoder().decode(Plan.self, from: Data(plan.output.utf8))
-            #expect(found.Schema == "skep.plan/1" && found.Index == 0 && found.Restarts == 0)
+            #expect(found.Schema == "skep.plan/2" && found.Index == 0 && found.Restarts == 0)
             #expect(found.Changes.map(\.Name) == ["shop_default", "shop_api", "shop_web"])
             #expect(found.Changes.allSatisfy { $0.Change == "add" })
             let lines: [(String, code: Int32, message: String)] = [

@@ -2,13 +2,14 @@ package import Basics
 import Cells
 package import ClusterSession
 package import Reports
-import SwarmModel
+package import SwarmModel
 import SwarmStore
 
 /// One of the console's tables as plain text, for a subcommand.
 package struct PrintedTable {
     package struct Row {
         package let name: String
+        package let reference: ObjectReference
         package let cells: [String]
         /// All columns, with keys such as `Name` and `ID`.
         package let fields: [(key: String, value: String)]
@@ -62,6 +63,7 @@ package struct PrintedTable {
             }
             return Row(
                 name: cluster.name(of: entry.reference).string,
+                reference: entry.reference,
                 cells: shown.map {
                     TableExport.plain(reader.cell($0.id, of: subject).text.string, $0.id)
                 },

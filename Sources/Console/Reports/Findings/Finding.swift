@@ -57,7 +57,7 @@ package struct Finding: Hashable, Sendable {
     package internal(set) var fixes: [Fix]
     /// The objects that a page lists, which are the subject unless the finding has several.
     package internal(set) var objects: [Subject]
-    /// The name in `skep.checks/1`, which is more exact than the kind for a network.
+    /// The name in `skep.checks/2`, which is more exact than the kind for a network.
     package internal(set) var checkName: String
     /// Whether another finding reports the same problem, so that this one is not counted again.
     package internal(set) var isPart = false

@@ -18,6 +18,11 @@ package struct FindingGroup: Sendable {
     package let first: Finding
     package private(set) var findings: [Finding]
 
+    package init(_ finding: Finding) {
+        first = finding
+        findings = [finding]
+    }
+
     /// Keeps the order of each group's first finding.
     package static func all(of findings: [Finding]) -> [FindingGroup] {
         var groups: [FindingGroup] = []
@@ -33,7 +38,7 @@ package struct FindingGroup: Sendable {
                 continue
             }
             if finding.kind.title != nil, finding.followers == 0 { positions[key] = groups.count }
-            groups.append(FindingGroup(first: finding, findings: [finding]))
+            groups.append(FindingGroup(finding))
         }
         return groups
     }
