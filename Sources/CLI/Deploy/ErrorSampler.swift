@@ -39,8 +39,10 @@ final class ErrorSampler: Sendable {
     /// A gate also judges a recent update, so that running the same command again does not pass it.
     func include(_ services: [ServiceID], in store: Store) {
         let updating = services.compactMap { store.service($0) }.filter { service in
-            let isRecent =
-                service.updateStatus?.completedAt.map { store.now - $0 < Self.recentTime } == true
+            // A new label clears the update's status, and keeps its tasks.
+            let isRecent = store.tasks(of: service.id).contains {
+                $0.isDesired && store.now - $0.meta.createdAt < Self.recentTime
+            }
             return service.spec.canary != nil || service.updateStatus?.state == .updating
                 || isGate && isRecent
         }

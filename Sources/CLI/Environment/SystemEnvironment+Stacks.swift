@@ -24,6 +24,7 @@ extension SystemEnvironment {
             var request = try StackRequest(stack, as: call.name, options: call.options)
             request.rollout = call.rollout
             request.rollout.owner = .current()
+            request.waits = !call.isDetached
             request = try await request.prepared(in: session)
             let store = await session.snapshot().store
             let plan = StackPlan(request, in: store)
@@ -58,13 +59,21 @@ extension SystemEnvironment {
                 EngineError(status: 409, message: "the plan has expired: run the command again")
             )
         }
-        let runner = StackRunner(
+        var runner = StackRunner(
             wait: RolloutWait(
                 session: session,
                 progress: .forwarding(to: report),
                 isStopped: isStopped
             )
         )
+        // The console is there anyway, so it stays for a change that needs skep.
+        let snapshot = await session.snapshot()
+        let (store, now) = (snapshot.store, snapshot.now)
+        runner.wait.isDetached =
+            !request.waits && request.awaitedRuns(in: store).isEmpty
+            && request.sentSpecs(in: store).allSatisfy {
+                $0.reasonToStay(in: store, now: now) == nil
+            }
         return await Self.end(reporting: runner.wait.progress) {
             try await runner.waitForRemoval(of: request.name.text)
             return try await runner.deploy(request)

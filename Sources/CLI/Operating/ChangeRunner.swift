@@ -145,6 +145,14 @@ struct ChangeRunner: Sendable {
         try Task.checkCancellation()
         var names = specs.filter(\.needsSupervision).map(\.name).uniqued()
         defer {
+            let unwatched = specs.filter {
+                $0.marker?.kind == .supervise && names.contains($0.name)
+            }
+            for name in unwatched.map(\.name).uniqued() {
+                progress.warn(
+                    "skep: if the update of \(name) fails, only skep wait \(name) or a console rolls it back"
+                )
+            }
             if !names.isEmpty {
                 progress.warn(
                     "skep: a temporary update config stays on \(Amount.list(names)), and docker would use it for the next update. To remove it, run skep wait \(names.joined(separator: " "))"

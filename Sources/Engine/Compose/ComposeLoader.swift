@@ -72,6 +72,7 @@ package enum ComposeLoader {
             try stack(input, readFile)
         }
         loaded.unset = UnsetVariables(in: loaded, of: input) { try stack($0, readFile) }
+        loaded.warnings.removeAll { if case .valuelessName = $0 { true } else { false } }
         return loaded
     }
 
@@ -109,7 +110,9 @@ package enum ComposeLoader {
             input = try withDotEnv(input)
             let files = try LoadedFiles(input)
             warnings += files.warnings
-            file = try StackFileReading(input: input, readFile: readFile).file(files.tree)
+            let reading = StackFileReading(input: input, readFile: readFile)
+            file = try reading.file(files.tree)
+            warnings += reading.valueless.warnings
         }
         try checkImages(of: file)
         var size = 0

@@ -10,6 +10,9 @@ struct RefusalTests {
         var whatIf: String?
         /// Shell commands for the advice that the message gives in words.
         var advice: [String] = []
+
+        /// A release that crashes fails again, which a wait would report.
+        var detach: String { setup == RefusalTests.crash ? " --detach" : "" }
     }
 
     private static let stack = """
@@ -134,9 +137,7 @@ struct RefusalTests {
                     "\(forecast.output)"
                 )
             }
-            // The accepted release fails again, which a wait would report.
-            let detach = item.setup == Self.crash ? " --detach" : ""
-            try pipeline.output(of: "\(item.command) \(override)\(detach)")
+            try pipeline.output(of: "\(item.command) \(override)\(item.detach)")
             advice += refused.errors.matches(of: /skep (rollout|operations) \w+ [\w\/]+( --full)?/)
                 .map { String($0.0) }
         }
@@ -144,7 +145,7 @@ struct RefusalTests {
             try inCluster(for: item) { pipeline in
                 try pipeline.output(of: line)
                 // The advice can leave a healthy update running, which a wait completes.
-                try pipeline.output(of: "skep wait s && \(item.command)")
+                try pipeline.output(of: "skep wait s && \(item.command)\(item.detach)")
             }
         }
     }

@@ -33,5 +33,6 @@ extension StackCall {
         // Docker ignores the labels that declare a canary.
         rollout.steps = RolloutOptions.noCanary
         rollout.protectsValues = false
+        isDetached = line.values("detach").isEmpty || line.isOn("detach")
     }
 }

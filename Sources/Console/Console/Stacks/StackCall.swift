@@ -14,6 +14,8 @@ package struct StackCall: Hashable, Sendable {
     /// Whether the files are read and merged with the rules of `docker compose` (`--rules
     /// compose`).
     package var isForCompose = false
+    /// Whether the deployment ends once Swarm has it, unless skep must stay.
+    package var isDetached = false
     /// The content of the file named `-` (stdin).
     package var input: String?
     /// Services from another cluster, which are written to the stack file before it is read.
@@ -53,6 +55,7 @@ package struct StackCall: Hashable, Sendable {
         )
         rollout = arguments.rollout
         isForCompose = stack.isForCompose
+        isDetached = typed.contains(where: ["-d", "--detach", "--detach=true"].contains)
     }
 
     static let usage = "deploy -c FILE NAME [FLAGS]"

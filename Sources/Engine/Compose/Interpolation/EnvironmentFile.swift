@@ -75,3 +75,12 @@ final class EnvironmentSize {
         throw .refused("the env files of all services exceed \(limit) in total", at: location)
     }
 }
+
+/// Collects the names that should pass on a variable of the caller, who has not set it.
+final class ValuelessNames {
+    private var names: Set<String> = []
+
+    var warnings: [ComposeWarning] { names.sorted().map(ComposeWarning.valuelessName) }
+
+    func add(_ name: String) { names.insert(name) }
+}

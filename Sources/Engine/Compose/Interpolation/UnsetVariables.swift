@@ -14,8 +14,12 @@ package struct UnsetVariables: Hashable, Sendable {
         load: (ComposeInput) throws -> ComposeStack
     ) {
         var marks: [String: String] = [:]
-        for case .unsetVariable(let name) in stack.warnings {
-            marks[name] = "\(48_613 + marks.count)"
+        for warning in stack.warnings {
+            switch warning {
+            case .unsetVariable(let name), .valuelessName(let name):
+                marks[name] = marks[name] ?? "\(48_613 + marks.count)"
+            default: break
+            }
         }
         var marked = input
         marked.environment.merge(marks) { _, mark in mark }

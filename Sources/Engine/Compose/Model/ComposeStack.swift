@@ -15,7 +15,7 @@ package struct ComposeStack: Hashable, Sendable {
 
     let file: StackFile
     /// Warnings to show before deploying.
-    package let warnings: [ComposeWarning]
+    package internal(set) var warnings: [ComposeWarning]
     package internal(set) var unset: UnsetVariables?
 
     /// The services, sorted by name.

@@ -6,6 +6,10 @@ package enum ComposeWarning: Hashable, Sendable {
     case environmentUnread(String, variables: [String])
     case environmentRead(String)
     case unsetVariable(String)
+    /// A name without a value, which the caller's environment lacks too.
+    ///
+    /// Docker is silent about it, so the loader only passes it to ``UnsetVariables``.
+    case valuelessName(String)
     /// `!reset` or `!override`, which only `docker compose` supports.
     case tagOfCompose(String, at: FileLocation)
     case unsupportedOptions([String])
@@ -28,7 +32,7 @@ package enum ComposeWarning: Hashable, Sendable {
                     : ", but it sets \(variables.joined(separator: ", ")): export the "
                         + "variables, or use --rules compose")
         case .environmentRead(let path): "\(path) is loaded, as in docker compose"
-        case .unsetVariable(let name):
+        case .unsetVariable(let name), .valuelessName(let name):
             "The \"\(name)\" variable is not set. Defaulting to a blank string."
         case .tagOfCompose(let tag, let location):
             "\(location.file):\(location.line): \(tag) is only supported by docker compose, not "

@@ -8,6 +8,7 @@ struct StackFileReading {
     let input: ComposeInput
     let readFile: ComposeFileReader
     let environmentSize = EnvironmentSize()
+    let valueless = ValuelessNames()
 
     func file(_ root: YAMLNode) throws(ComposeError) -> StackFile {
         var file = StackFile()
@@ -355,6 +356,7 @@ struct StackFileReading {
         for (name, value) in environment where value?.isEmpty ?? true {
             // `docker compose` keeps an empty value.
             if input.rules == .compose, value != nil { continue }
+            if input.environment[name] ?? value == nil { valueless.add(name) }
             environment.updateValue(input.environment[name] ?? value, forKey: name)
         }
         return environment
@@ -391,6 +393,12 @@ struct StackFileReading {
             )
         }
         try environmentSize.add(variables, fileSize: bytes.count, at: location)
+        for line in String(decoding: bytes, as: UTF8.self).split(whereSeparator: \.isNewline) {
+            let name = String(line.drop(while: \.isWhitespace))
+            let isName =
+                !name.isEmpty && !name.contains { $0 == "=" || $0 == "#" || $0.isWhitespace }
+            if isName, input.environment[name] == nil { valueless.add(name) }
+        }
         return variables
     }
 }

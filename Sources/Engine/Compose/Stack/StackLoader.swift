@@ -34,7 +34,9 @@ struct StackLoader {
             try Self.checkValues(of: tree)
             try PortSpec.checkCount(in: tree)
             if let error = SchemaChecker.failure(in: tree, format.file) { throw error }
-            let file = try StackFileReading(input: input, readFile: readFile).file(tree)
+            let reading = StackFileReading(input: input, readFile: readFile)
+            let file = try reading.file(tree)
+            warnings += reading.valueless.warnings
             merged =
                 try merged.map { base throws(ComposeError) in
                     try StackMerge.merge(base, file)

@@ -33,7 +33,7 @@ extension StackSteps {
         let marked = request.stack.unset?.markedSpecs(of: name, resolver: resolver)
         let steps = specs.map { spec in
             var step = step(to: spec, in: store, networks: names)
-            if let error = emptiedValue(by: step, to: spec, marked: marked?[spec.name]) {
+            if let error = marked?[spec.name].flatMap({ emptiedValue(by: step, marked: $0) }) {
                 (step.item.change, step.command) = (
                     .refused(request.located(error, of: spec.name)), nil
                 )
@@ -48,27 +48,18 @@ extension StackSteps {
     }
 
     /// A forgotten variable would otherwise replace a password or a host name with nothing.
-    private func emptiedValue(by step: Step, to spec: ServiceSpec, marked: ServiceSpec?)
+    private func emptiedValue(by step: Step, marked: ServiceSpec)
         -> StackError?
     {
         guard request.rollout.protectsValues, case .change(let changes, _) = step.item.change,
-            var current = store.service(named: spec.name)?.userSpec
+            var current = store.service(named: marked.name)?.userSpec
         else { return nil }
         // The file has no digest.
         current.task.container.image = current.labels[StackLabel.image] ?? Self.image(of: current)
-        var emptied =
-            marked.flatMap { request.stack.unset?.variables(emptying: current, in: $0) } ?? []
-        // A name without a value passes on the caller's variable.
-        let values = current.task.container.environment
-        for name in spec.task.container.environment
-        where values.contains(where: { $0.hasPrefix(name + "=") && $0 != name + "=" })
-            && !name.contains("=")
-        {
-            emptied.append((name, "environment \(name)"))
-        }
+        let emptied = request.stack.unset?.variables(emptying: current, in: marked) ?? []
         return emptied.first { changes.map(\.field).contains($0.field) }.map { variable, field in
             .invalid(
-                "service \(spec.name): variable \(variable) is not set, and would remove the current value from \(field). Set it, or write ${\(variable):-} to allow an empty value"
+                "service \(marked.name): variable \(variable) is not set, and would remove the current value from \(field). Set it, or write ${\(variable):-} to allow an empty value"
             )
         }
     }
