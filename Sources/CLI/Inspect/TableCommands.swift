@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import Console
 import Grammar
+import Operations
 import POSIX
 import Reports
 import SwarmModel

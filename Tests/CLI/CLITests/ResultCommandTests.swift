@@ -40,13 +40,26 @@ struct ResultCommandTests {
         return run
     }
 
-    @Test func `a name without a value does not remove the current one`() async throws {
+    @Test(arguments: ["environment: [TOKEN]", "env_file: a.env"])
+    func `a name without a value does not remove the current one`(setting: String) async throws {
+        _ = try swarm.write("TOKEN\n", to: "a.env")
         #expect(try await deploy("{image: 'plain:1.0', environment: [TOKEN=a]}").code == 0)
+        let result = try await deploy("{image: 'plain:1.0', \(setting)}")
+        #expect(result.code == 1 && result.errors.contains("TOKEN is not set"))
+    }
+
+    @Test func `the JSON of the tables has numbers and times`() async throws {
+        #expect(try await deploy("{image: 'plain:1.0', deploy: {replicas: 2}}").code == 0)
+        func column(_ command: String, _ keys: String) async throws -> [Substring] {
+            try await swarm.skep(command, "--format", keys).output.split(separator: "\n").sorted()
+        }
+        #expect(try await column("services", "{{json .Running}} {{json .Wanted}}") == ["2 2"])
         #expect(
-            try await deploy("{image: 'plain:1.0', environment: [TOKEN]}").errors.contains(
-                "TOKEN is not set"
-            )
+            try await column("ps", "{{json .Slot}} {{json .ExitCode}}") == ["1 null", "2 null"]
         )
+        #expect(try await column("nodes", "{{json .Running}}") == ["0", "1", "1"])
+        let time = try #require(try await column("services", "{{.CreatedAt}}").first)
+        #expect(time.wholeMatch(of: /\d{4}-\d\d-\d\dT[\d:.]+Z/) != nil)
     }
 
     @Test func `a deployment exits with the result of its release, unless it is detached`()

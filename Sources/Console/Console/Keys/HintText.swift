@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Operations
 import Reports
 import SwarmModel
 import Localization

@@ -31,6 +31,16 @@ struct ProblemListTests {
         #expect(try live.service("web").spec.task.container.image == "plain:1.0")
     }
 
+    @Test(arguments: ["<enter>", "w"])
+    func `a node that is down is explained, and not removed`(key: String) throws {
+        var live = try LiveCluster()
+        try live.perform(.leaveSwarm(try live.node("node2").id, force: false))
+        live.run(.seconds(60))
+        live.type("6" + key)
+        #expect(live.driver.dialog == nil)
+        #expect(live.driver.model.shownSubcommand?.run.call.arguments == ["why", "node2"])
+    }
+
     @Test func `Enter shows the details if the fix needs a choice`() throws {
         var live = try LiveCluster()
         try live.create("db") { $0.task.placement.constraints = ["node.labels.disk==ssd"] }

@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Reports
 import SwarmModel
 import SwarmStore
 import Testing
@@ -63,6 +64,20 @@ struct MaintenanceStatusTests {
         let call = confirm("s").started?.call
         #expect(call?.arguments == ["maintenance", "--resume", "--skip-node"])
         #expect(call?.replaces == id)
+    }
+
+    @Test(arguments: [
+        ("--resume", true), ("--resume --skip-command", false), ("--resume --skip-node", false),
+    ])
+    mutating func `a resume names the database that it stops again`(options: String, stops: Bool)
+        throws
+    {
+        plan.drainOptions.stoppedInPlace = ["db"]
+        try live.perform(MaintenanceRecord.write(plan, owner: "", in: live.store))
+        live.run(.seconds(1))
+        live.command("maintenance " + options)
+        let warnings = try #require(live.driver.dialog).contents.dangers.map(\.text.string)
+        #expect(warnings.contains { $0.contains("db stays with its data") } == stops)
     }
 
     @Test mutating func `quitting asks until the run has ended`() {
