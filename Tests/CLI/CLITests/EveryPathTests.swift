@@ -426,7 +426,8 @@ import UncheckedWrites
         }
         for _ in 0..<3_000 {
             guard let plan = console.model.shownPlan?.plan, plan.hasBegun, plan.end == nil,
-                !text.contains(Self.waiting)
+                !text.contains(Self.waiting),
+                await spec(in: session)?.specVersion == store.service(named: "s_db")?.specVersion
             else {
                 break
             }

@@ -115,7 +115,7 @@ struct SameWritesTests {
     func `the shell, the prompt and the key send the same writes`(verb: Verb) async throws {
         let shell = try await writes(of: verb) { session in
             let run = start(verb.line, in: session)
-            for _ in 0..<1_000 where await !isComplete(verb, in: session) {
+            for _ in 0..<1_000 where !isComplete(verb, in: session) {
                 try await Task.sleep(for: .milliseconds(10))
             }
             let writes = session.writes
@@ -128,9 +128,12 @@ struct SameWritesTests {
             try await type(":\(verb.line)\n", in: "services", for: verb, in: $0)
         }
         #expect(prompt == shell)
-        guard let (table, text) = verb.keys else { return }
-        let key = try await writes(of: verb) { try await type(text, in: table, for: verb, in: $0) }
-        #expect(key == shell)
+        if let (table, text) = verb.keys {
+            let key = try await writes(of: verb) {
+                try await type(text, in: table, for: verb, in: $0)
+            }
+            #expect(key == shell)
+        }
     }
 
     // MARK: - Running
@@ -141,8 +144,8 @@ struct SameWritesTests {
         return Task { await environment.runSubcommand(call, on: SubcommandChannel { _ in }) }
     }
 
-    private func isComplete(_ verb: Verb, in session: RecordingSession) async -> Bool {
-        session.writes.count { $0.service != nil || Write.isOfNode($0) } >= verb.writes.count
+    private func isComplete(_ verb: Verb, in session: RecordingSession) -> Bool {
+        session.writes.count { Write.isCompared($0) } >= verb.writes.count
     }
 
     /// Types in a console, and confirms each dialog.
@@ -165,7 +168,7 @@ struct SameWritesTests {
         for character in text {
             await console.send(.input(.key(special[character] ?? .character(character))))
         }
-        for _ in 0..<1_000 where await !isComplete(verb, in: session) {
+        for _ in 0..<1_000 where !isComplete(verb, in: session) {
             if case .dialog(let dialog) = console.model.layer {
                 let name = dialog.field.text.isEmpty ? dialog.contents.confirmName : nil
                 for character in name ?? "" { await console.press(.character(character)) }
@@ -175,7 +178,7 @@ struct SameWritesTests {
             await console.pass(.milliseconds(100))
         }
         let writes = session.writes
-        #expect(await isComplete(verb, in: session), "\(text): \(console.picture.text)")
+        #expect(isComplete(verb, in: session), "\(text): \(console.picture.text)")
         await console.end()
         return writes
     }
@@ -209,7 +212,7 @@ struct SameWritesTests {
         for line in verb.setup {
             let session = RecordingSession(host)
             let run = start(line, in: session)
-            for _ in 0..<1_000 where await !isComplete(Self.verbs[0], in: session) {
+            for _ in 0..<1_000 where !isComplete(Self.verbs[0], in: session) {
                 try await Task.sleep(for: .milliseconds(10))
             }
             run.cancel()
@@ -230,8 +233,11 @@ private struct Write: Equatable {
     private var marker: ServiceMarker.Kind?
     private var node: NodeSpec?
 
-    static func isOfNode(_ command: ClusterCommand) -> Bool {
-        if case .updateNode = command { true } else { false }
+    static func isCompared(_ command: ClusterCommand) -> Bool {
+        switch command {
+        case .updateNode, .removeService: true
+        default: command.service != nil
+        }
     }
 
     init?(_ command: ClusterCommand, in store: Store) {
@@ -243,7 +249,9 @@ private struct Write: Equatable {
             (summary, node) = ("update \(store.node(id)?.displayName ?? "")", spec)
             return
         }
-        guard let name = command.service.flatMap(store.service)?.name else { return nil }
+        var id = command.service
+        if case .removeService(let removed) = command { id = removed }
+        guard let name = id.flatMap(store.service)?.name else { return nil }
         var spec = command.resultingSpec(in: store)
         marker = spec?.marker?.kind
         let labels = users(spec?.labels ?? [:])

@@ -138,6 +138,7 @@ struct SuggestedFixTests {
             }
         }
         let commands = try #require(finding(in: swarm)).fixes.compactMap(\.dockerCommand)
+            .filter { !$0.text.hasPrefix("skep why") }
         try #require(!commands.isEmpty)
         for alternative in commands.map(\.text) {
             var fixed = swarm

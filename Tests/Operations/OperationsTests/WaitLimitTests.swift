@@ -82,7 +82,7 @@ struct WaitLimitTests {
         try cluster.docker(cluster.update { $0.task.container.image = "plain:2.0" })
         var watch = RolloutWatch([try watch()])
         let end = try #require(seconds(of: &watch))
-        #expect(watch.outcome == .done && end > 480, "\(end): \(watch.status)")
+        #expect(watch.outcome == .done && end > 1_440)
     }
 
     @Test mutating func `an unchanged service that is down fails the wait only at its end`() throws

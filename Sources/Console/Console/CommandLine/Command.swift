@@ -96,8 +96,9 @@ struct Command: Sendable {
             @escaping @Sendable (inout ConsoleModel, Call) throws(PromptError) ->
             [ConsoleEffect]
     ) {
-        name = usage.split(separator: " ").prefix { $0.allSatisfy { $0.isLowercase || $0 == "-" } }
-            .joined(separator: " ")
+        name = usage.split(separator: " ").prefix { word in
+            word != "-c" && word.allSatisfy { $0.isLowercase || $0 == "-" }
+        }.joined(separator: " ")
         self.usage = usage
         self.summary = summary
         self.aliases = aliases

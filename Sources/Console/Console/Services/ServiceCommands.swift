@@ -79,7 +79,8 @@ enum ServiceCommands {
             "force an update, which replaces every task",
             "docker service update --force SERVICE",
             aliases: ["restart"],
-            flags: auth
+            flags: auth,
+            yieldsPrefixes: true
         ) { .forceUpdate($0) },
         Command(
             "rollout undo SERVICE|STACK [--to N]",
@@ -160,6 +161,7 @@ enum ServiceCommands {
         _ docker: String,
         aliases: [String] = [],
         flags: [String] = [],
+        yieldsPrefixes: Bool = false,
         _ change: @escaping @Sendable (ServiceID) -> Change
     ) -> Command {
         Command(
@@ -169,7 +171,8 @@ enum ServiceCommands {
             docker: docker,
             arguments: [.service],
             flags: flags,
-            counts: 1...1
+            counts: 1...1,
+            yieldsPrefixes: yieldsPrefixes
         ) { model, call throws(PromptError) in
             if try model.resolver().stackIfAny(call.word(0)) != nil {
                 return try model.runSubcommand(call)

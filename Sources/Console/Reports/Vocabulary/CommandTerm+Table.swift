@@ -165,7 +165,7 @@ extension CommandTerm {
         Self("join", shell: "docker swarm join", "add node, new node"),
         Self("rm node", shell: "docker node rm", "node rm, delete node, remove node, decommission"),
         Self("leave", shell: "docker swarm leave"),
-        Self("upgrade", "engine version, docker version"),
+        Self("upgrade plan", "engine version, docker version"),
         Self("access", "ssh, reach, connection"),
     ]
 

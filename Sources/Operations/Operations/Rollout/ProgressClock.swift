@@ -67,7 +67,9 @@ package struct ProgressClock: Sendable {
             let update = service.spec.update ?? .standard
             let isUpdating =
                 service.updateStatus?.state.isActive == true && !service.spec.isPausedByOperator
-            return isUpdating ? max(update.effectiveMonitor, update.delay) : update.effectiveMonitor
+            // After the last slot's delay, Swarm monitors for at least that long again (UPD-19).
+            let delay = isUpdating ? update.delay : .zero
+            return delay + max(update.effectiveMonitor, delay)
         default: return .zero
         }
     }

@@ -105,8 +105,6 @@ extension KoreanTexts {
             %@개 실행
         Rejected
             거부됨
-        Refused
-            거부됨
         Service
             서비스
         Task

@@ -113,10 +113,15 @@ struct FindingAgreementTests {
 extension LiveCluster {
     /// Selects a finding in the problems view, presses Enter and confirms the dialog.
     fileprivate mutating func confirmFix(of finding: Finding) throws {
-        let fix = try #require(finding.dialogFix)
-        if !finding.needsAttention { type("G<enter>") }
-        for _ in 0..<10 where driver.model.selectedProblem?.fix != fix { type("j") }
-        type("<enter>")
+        let fix = try #require(finding.fixes.first { $0.opensDialog })
+        if fix == finding.fixes.first {
+            if !finding.needsAttention { type("G<enter>") }
+            for _ in 0..<10 where driver.model.selectedProblem?.fix != fix { type("j") }
+            type("<enter>")
+        } else {
+            // Enter runs only the first fix.
+            command(try #require(fix.command).text)
+        }
         if let command = fix.command, command.text.hasPrefix("docker ") {
             // The console runs docker's commands outside its model, with the same dialogs.
             try #require(driver.model.surface == .docker, "\(driver.text)")

@@ -17,7 +17,7 @@ struct CommandLineTests {
         let cases: [(String, Change)] = [
             ("scale shop_web 8", .scale(demo.web)), ("scale shop_web=8", .scale(demo.web)),
             ("image shop_web x:2", .image(demo.web)), ("env shop_web A=1", .environment(demo.web)),
-            ("update shop_web", .forceUpdate(demo.web)), ("rollback shop_web", .rollback(demo.web)),
+            ("rollback shop_web", .rollback(demo.web)),
             ("restart shop_web", .forceUpdate(demo.web)),
             ("resume shop_web", .resumeUpdate(demo.web)),
             ("rm service shop_web", .removeService(demo.web)),
@@ -143,7 +143,7 @@ struct CommandLineTests {
             ("fly", "unknown command fly; search with :help WORD, or press ^a for all commands"),
             (
                 "re",
-                "re is ambiguous: resume, requests, request, rebalance, recover, rehearse, report"
+                "re is ambiguous: restart, resume, requests, request, rebalance, recover, rehearse, report"
             ),
             ("scale", "usage: scale SERVICE=N"), ("scale nope 3", "service nope not found"),
             ("scale shop 3", "service shop is ambiguous (4 matches found)"),
@@ -381,7 +381,7 @@ struct CommandLineTests {
     @Test(arguments: [
         ("set image shop_web=nginx:2 --canary 1", "canary shop_web nginx:2 1"),
         ("set image shop_web=nginx:2", "image shop_web nginx:2"),
-        ("rollout restart shop_web", "update shop_web"),
+        ("rollout restart shop_web", "restart shop_web"),
         ("drain node2 --safe --parallel 2", "safe-drain node2 2"), ("status", "checks"),
         ("what-if drain node2", "whatif drain node2"),
         ("rollout status shop_web", "rollout shop_web"),

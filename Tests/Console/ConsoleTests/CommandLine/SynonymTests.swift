@@ -77,8 +77,8 @@ struct SynonymTests {
     }
 
     @Test(arguments: [
-        ("reboot", "maintenance"), ("rebooting a node", "maintenance"), ("revert", "rollback"),
-        ("Roll back", "rollback"),
+        ("reboot", "maintenance"), ("rebooting a node", "maintenance"), ("revert", "rollout undo"),
+        ("Roll back", "rollout undo"),
         ("ctx", "attach"), ("scaling", "scale"), ("evacuate", "drain"), ("evacaute", "drain"),
         ("delete a service", "rm"),
     ])

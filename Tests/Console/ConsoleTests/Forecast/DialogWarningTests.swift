@@ -46,7 +46,7 @@ struct DialogWarningTests {
 
     @Test(
         arguments: [false, true],
-        ["image db plain:2.0", "update db", "env db A=1", "kill db.1"]
+        ["image db plain:2.0", "restart db", "env db A=1", "kill db.1"]
     )
     func `pins a task with a volume, unless the task cannot leave its node`(
         isPinned: Bool,

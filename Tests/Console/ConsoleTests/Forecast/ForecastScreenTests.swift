@@ -147,7 +147,7 @@ struct ForecastScreenTests {
     }
 
     @Test(arguments: [
-        "scale shop_web 7", "image shop_web shop/web:9", "env shop_web A=1", "update shop_web",
+        "scale shop_web 7", "image shop_web shop/web:9", "env shop_web A=1", "restart shop_web",
         "label service shop_web a=b", "rm service shop_web", "rollback worker", "hold worker",
         "resume worker", "kill shop_web.1", "drain node4", "safe-drain node4", "pause node4",
         "promote node4", "demote node2", "label node node4 a=b", "rm node node4", "join worker",

@@ -72,6 +72,7 @@ struct ObjectListTests {
         live.command("operations")
         #expect(live.text.contains("volume-backup/db interrupted"))
         live.command("operations cancel volume-move/db")
-        #expect(live.driver.dialog?.contents.title == "Cancel volume-backup/db")
+        let call = try #require(live.driver.model.shownSubcommand).run.call
+        #expect(call.title == "Cancel volume-backup/db" && call.needsConfirmation)
     }
 }

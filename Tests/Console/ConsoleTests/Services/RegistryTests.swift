@@ -65,7 +65,7 @@ struct RegistryTests {
             RequestOptions(sendsRegistryAuth: true)
         ),
         (
-            "update shop_web --with-registry-auth",
+            "restart shop_web --with-registry-auth",
             "docker service update --with-registry-auth --force shop_web",
             RequestOptions(sendsRegistryAuth: true)
         ),
