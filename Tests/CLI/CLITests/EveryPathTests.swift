@@ -137,7 +137,7 @@ import UncheckedWrites
         ),
     ]
 
-    private static let waiting = "waits for a run"
+    private static var waiting: Regex<Substring> { /waits for a run|waiting for s_db to exit/ }
     private static let warnings = [
         "write to volume", "job tasks are stopped", "resumes the paused",
         "replaces the paused", "runs it again", "replaces one more task", "s_db is unfinished",
@@ -373,7 +373,11 @@ import UncheckedWrites
                 CommandArguments.split(line)
                 + (path == .dryRun ? ["--dry-run"] : [])
             let channel = SubcommandChannel { report in
-                if case .line(let line, _) = report { lines.withLock { $0 += line.string + "\n" } }
+                switch report {
+                case .line(let line, _), .status(let line, _):
+                    lines.withLock { $0 += line.string + "\n" }
+                default: break
+                }
             }
             let call = SubcommandCall(words, title: "")
             let run = Task { await environment.runSubcommand(call, on: channel) }

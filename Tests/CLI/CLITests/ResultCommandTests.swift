@@ -48,6 +48,20 @@ struct ResultCommandTests {
         #expect(result.code == 1 && result.errors.contains("TOKEN is not set"))
     }
 
+    @Test func `a canary of a stopped service ends at its first step`() async throws {
+        #expect(try await deploy("{image: 'plain:1.0', deploy: {replicas: 0}}").code == 0)
+        let result = try await swarm.skep(
+            "set",
+            "image",
+            "s_web=plain:2.0",
+            "--canary",
+            "1",
+            "--timeout",
+            "20s"
+        )
+        #expect(result.code == 0, "\(result.errors)")
+    }
+
     @Test func `the JSON of the tables has numbers and times`() async throws {
         #expect(try await deploy("{image: 'plain:1.0', deploy: {replicas: 2}}").code == 0)
         func column(_ command: String, _ keys: String) async throws -> [Substring] {

@@ -8,6 +8,7 @@ import Operations
 import Reports
 import SwarmModel
 import SwarmStore
+import Synchronization
 import Testing
 import UncheckedWrites
 
@@ -134,6 +135,31 @@ struct SameWritesTests {
             }
             #expect(key == shell)
         }
+    }
+
+    @Test func `a change that stops halfway says how to finish or undo it`() async throws {
+        let lines = Mutex<[String]>([])
+        _ = try await writes(of: Self.verbs[0]) { session in
+            var other = try #require(await session.snapshot().store.services.first).spec
+            other.name = "s_api"
+            _ = try await session.base.perform(.createService(other))
+            let failing = RecordingSession(session.base, limit: 1)
+            let code = await SystemEnvironment(session: failing, screen: nil, theme: "")
+                .runSubcommand(
+                    SubcommandCall(["scale", "s_web=6", "s_api=6"], title: ""),
+                    on: SubcommandChannel { report in
+                        if case .line(let line, true) = report {
+                            lines.withLock { $0.append(line.string) }
+                        }
+                    }
+                )
+            #expect(code == 1)
+            return []
+        }
+        let expected = [
+            "Changed: s_web", "Not changed: s_api", "To undo it, run: skep scale s_web=5",
+        ]
+        #expect(lines.withLock { $0.filter(expected.contains) } == expected)
     }
 
     // MARK: - Running

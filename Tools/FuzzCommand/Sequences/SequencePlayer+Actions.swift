@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 @testable import Agreement
+import Operations
 import SwarmModel
 import SwarmStore
 import UndoKit
@@ -119,6 +120,15 @@ extension SequencePlayer {
             CheckTally.count(.revertedChange)
             if service.replicas == 0, before.isUnfinished(old) {
                 unfinished.insert("\(old.name):\(old.tag)")
+            }
+            if service.replicas == 0, old.updateStatus?.state == .paused, !before.works(old) {
+                stoppedWhileFailing.insert("\(old.name):\(old.tag)")
+            }
+            let isUnproven =
+                old.spec.canary != nil || stoppedWhileFailing.contains("\(old.name):\(old.tag)")
+            if old.replicas == 0, isUnproven, service.tag != old.tag {
+                CheckTally.excuse(.revertedChange, "a start returns from an unfinished release")
+                continue
             }
             if old.replicas == 0, service.replicas > 0,
                 unfinished.contains("\(old.name):\(old.tag)")

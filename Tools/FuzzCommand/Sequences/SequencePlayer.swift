@@ -30,6 +30,8 @@ struct SequencePlayer: Sendable {
     private(set) var failedBySwarm: [String: String] = [:]
     /// The releases, as `SERVICE:TAG`, that were stopped before their updates had finished.
     var unfinished: Set<String> = []
+    /// The releases that Swarm had paused, and that did not work when they were stopped.
+    var stoppedWhileFailing: Set<String> = []
     /// The constraints in the user's stack file.
     private(set) var constraints: [String]
     /// Whether an excused harm has lost data, after which nothing is left to judge.

@@ -183,6 +183,11 @@ package struct Canary: Sendable {
 
     package var isAtLastStep: Bool { plan.isLast(step) }
 
+    /// Whether its services have no replicas, so that no step can pass before they start.
+    var isStopped: Bool {
+        phase == .updating && members.allSatisfy { $0.service.spec.mode.replicas == 0 }
+    }
+
     /// Whether the step has all of its new tasks, and none has failed.
     package var isHolding: Bool {
         switch phase {

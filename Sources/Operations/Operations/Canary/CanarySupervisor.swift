@@ -38,13 +38,14 @@ package struct CanarySupervisor: Sendable {
     /// Whether every canary has reached its step, and has survived the monitor period.
     var isHolding: Bool {
         !canaries.isEmpty && decisions.isEmpty
-            && canaries.allSatisfy { $0.isMonitored && !isAborting($0) }
+            && canaries.allSatisfy { ($0.isMonitored || $0.isStopped) && !isAborting($0) }
     }
 
     /// Whether a canary waits for a promotion, or for conditions that this skep cannot check.
     var needsOperator: Bool {
         canaries.contains {
-            $0.isManual || !$0.conditions.isSubset(of: conditions.union([.promotion]))
+            $0.isManual || $0.isStopped
+                || !$0.conditions.isSubset(of: conditions.union([.promotion]))
         }
     }
 

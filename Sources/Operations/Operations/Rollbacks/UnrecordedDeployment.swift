@@ -71,7 +71,9 @@ struct UnrecordedDeployment {
             let release = state.release(of: service.name, in: history)
         else { return nil }
         let recorded = last?.specs?[service.name]
-        if recorded?.isSameRelease(as: release.spec) == true, !isRepeatedFailure(release) {
+        if recorded?.isSameRelease(as: release.spec) == true,
+            !isRepeatedFailure(release, in: history)
+        {
             return nil
         }
 
@@ -104,12 +106,17 @@ struct UnrecordedDeployment {
     }
 
     /// Whether another client has replaced the last entry's failed release, and then sent it again.
-    private func isRepeatedFailure(_ release: Release) -> Bool {
+    private func isRepeatedFailure(_ release: Release, in history: ReleaseHistory) -> Bool {
         guard let last, let start = release.startedAt, release.isStartLost != true else {
             return false
         }
-        return release.outcome == .failed && release.author == nil && release.number > 1
-            && start - last.createdAt > Self.longestGap
+        let hasFailedBefore = history.releases.contains {
+            $0.outcome == .failed && $0.spec.isSameRelease(as: release.spec)
+        }
+        let isFailure =
+            release.outcome == .inProgress
+            ? hasFailedBefore : release.outcome == .failed && release.author == nil
+        return isFailure && release.number > 1 && start - last.createdAt > Self.longestGap
     }
 
     /// Whether an undo has left the release in place, as it does for a job.

@@ -25,7 +25,8 @@ struct HeldRelease {
     /// Returns `nil` if the service has no unfinished release.
     init?(_ effect: WriteEffect) {
         let state = effect.service.updateStatus?.state
-        let isUnfinished = state?.isActive == true || state?.isPaused == true
+        // Sending the same spec again clears the status of an update that goes on.
+        let isUnfinished = state != .completed && state != .rollbackCompleted
         self.effect = effect
         old = isUnfinished ? effect.store.workingOutdatedTasks(of: effect.service) : []
         guard !old.isEmpty || effect.startsService else { return nil }

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Hosting
+import Operations
 import SwarmModel
 import Synchronization
 import UncheckedWrites
@@ -10,11 +11,17 @@ final class RecordingSession: ClusterSession {
     let base: HostSession
     private let accepted = Mutex<[ClusterCommand]>([])
 
-    init(_ base: HostSession) { self.base = base }
+    /// The number of service updates after which the engine fails.
+    private let limit: Int
+
+    init(_ base: HostSession, limit: Int = .max) { (self.base, self.limit) = (base, limit) }
 
     var writes: [ClusterCommand] { accepted.withLock { $0 } }
 
     func perform(_ command: ClusterCommand) async throws(EngineError) -> CommandOutcome {
+        if command.service != nil, writes.count(where: { $0.service != nil }) >= limit {
+            throw EngineError(status: 500, message: "the disk is full")
+        }
         let outcome = try await base.perform(command)
         accepted.withLock { $0.append(command) }
         return outcome
