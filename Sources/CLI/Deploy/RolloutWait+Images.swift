@@ -29,7 +29,9 @@ extension RolloutWait {
         for (spec, login) in denied { login.warning(for: spec).map(progress.warnOnce) }
     }
 
-    /// Pulls the images that the nodes cannot pull by themselves, or throws. See ``ImageCheck``.
+    /// Pulls the images that the nodes cannot pull by themselves, or throws.
+    ///
+    /// See ``ImageCheck``.
     func provideImages(
         of specs: [ServiceSpec],
         accepting accepted: [RiskAcceptance],

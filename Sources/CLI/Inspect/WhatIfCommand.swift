@@ -15,7 +15,7 @@ struct WhatIfCommand: ScriptCommand {
         discussion: """
             Runs the scenario on a copy of the cluster, so the cluster itself is not changed. \
             For a real swarm, the result is an estimate. Pass a sentence such as "node3 fails", \
-            or any command that :whatif accepts in the console, such as drain, safe-drain, \
+            or any command that :what-if accepts in the console, such as drain, safe-drain, \
             scale or image.
 
             Examples:

@@ -215,7 +215,9 @@ package enum ImageResponse: Hashable, Sendable {
     /// The cluster does not use registries.
     case unregistered
 
-    /// Whether the registry has answered that the nodes cannot pull the image. Silence is no evidence.
+    /// Whether the registry has answered that the nodes cannot pull the image.
+    ///
+    /// Silence is no evidence.
     package var rulesOutPull: Bool { self == .missing || failedLookup?.isDenied == true }
 
     package var failedLookup: FailedLookup? {

@@ -18,7 +18,7 @@ import UncheckedWrites
 
 /// Checks that the shell, the prompt and the key of a verb send the same writes in the same order.
 ///
-/// The cluster's clock stands still, so these are the writes before the first wait.
+/// The cluster's clock is paused, so these are the writes before the first wait.
 struct SameWritesTests {
     struct Verb: CustomTestStringConvertible {
         let line: String

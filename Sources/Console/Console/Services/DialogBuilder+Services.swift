@@ -78,7 +78,8 @@ extension DialogBuilder {
             )
             call.needsConfirmation = true
             contents.addLine("The current digest of \(input) is resolved from the registry.")
-            (contents.action, contents.docker) = (DialogAction(running: call), call.commandLine)
+            contents.action = DialogAction(running: call)
+            contents.docker = call.commandLine
             return contents
         }
         contents.use(plan(.unresolvedImage(input), of: service))

@@ -76,7 +76,7 @@ final class EnvironmentSize {
     }
 }
 
-/// Collects the names that should pass on a variable of the caller, who has not set it.
+/// Collects the names without a value that are also unset in the caller's environment.
 final class ValuelessNames {
     private var names: Set<String> = []
 

@@ -356,8 +356,9 @@ struct StackFileReading {
         for (name, value) in environment where value?.isEmpty ?? true {
             // `docker compose` keeps an empty value.
             if input.rules == .compose, value != nil { continue }
-            if input.environment[name] ?? value == nil { valueless.add(name) }
-            environment.updateValue(input.environment[name] ?? value, forKey: name)
+            let passed = input.environment[name] ?? value
+            if passed == nil { valueless.add(name) }
+            environment.updateValue(passed, forKey: name)
         }
         return environment
     }

@@ -25,7 +25,7 @@ struct HeldRelease {
     /// Returns `nil` if the service has no unfinished release.
     init?(_ effect: WriteEffect) {
         let state = effect.service.updateStatus?.state
-        // Sending the same spec again clears the status of an update that goes on.
+        // Sending the same spec again clears the status of an update that continues.
         let isUnfinished = state != .completed && state != .rollbackCompleted
         self.effect = effect
         old = isUnfinished ? effect.store.workingOutdatedTasks(of: effect.service) : []
