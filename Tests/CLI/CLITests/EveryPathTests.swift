@@ -137,7 +137,7 @@ import UncheckedWrites
         ),
     ]
 
-    private static var waiting: Regex<Substring> { /waits for a run|waiting for s_db to exit/ }
+    private static var waiting: Regex<Substring> { /waits for a run|waiting for s_db2? to exit/ }
     private static let warnings = [
         "write to volume", "job tasks are stopped", "resumes the paused",
         "replaces the paused", "runs it again", "replaces one more task", "s_db is unfinished",
@@ -358,7 +358,9 @@ import UncheckedWrites
         defer { try? FileManager.default.removeItem(atPath: directory) }
         let store = await session.snapshot().store
         var stack = store.stackSpecs(of: store.services, named: "s")
-        stack.services[0].task.container.image = "plain:3.0"
+        for index in stack.services.indices {
+            stack.services[index].task.container.image = "plain:3.0"
+        }
         _ = try MovedStack.write(stack, to: directory + "/stack.yml", for: store)
         let task = store.allTasks.last { $0.serviceName == "s_db" && $0.isLive }
         let node = task?.nodeID.flatMap { store.node($0) }?.displayName ?? "node2"
