@@ -55,8 +55,8 @@ struct CommandFormTests {
         #expect(
             keys(first(report["Findings"]))
                 == [
-                    "Severity", "Kind", "ID", "Name", "Message", "Reason", "Fix", "LikelyCause",
-                    "Change", "Log",
+                    "Severity", "Kind", "Check", "ID", "Name", "Message", "Reason", "Fix",
+                    "LikelyCause", "Change", "Log", "Objects",
                 ]
         )
 
