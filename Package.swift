@@ -91,6 +91,7 @@ let support = layer(
         .target(name: "CProgram", cSettings: origin),
         library("Basics", ["COpenSSL", heap]),
         library("POSIX", ["Basics"]),
+        library("Cells", ["Basics"]),
         .target(name: "EmbeddedFiles", swiftSettings: house, plugins: ["EmbedFiles"]),
         library("GoTemplate", ["Basics"]),
         library("Localization", ["Basics"]),
@@ -177,6 +178,7 @@ let operations = layer(
             session + ["EmbeddedFiles", "Localization", "Scheduling", "YAMLText", hashTrees]
         ),
         library("Stacks", session + ["Compose", "Localization", "Operations"]),
+        library("Sending", session + ["Localization", "Operations", "Stacks"]),
         library("Grammar", session + ["Compose", "Operations", argumentParser]),
         library("NodeCalls", store + ["Localization", "Operations"]),
         library(
@@ -184,9 +186,24 @@ let operations = layer(
             session + nio + [
                 "Ciphers", "NodeCalls", "ServerAPI", "EngineClient", "EngineServer", "Localization",
                 "Operations",
-                "PortBalancing", "Stacks", "TarArchives",
+                "PortBalancing", "Sending", "Stacks", "TarArchives",
             ]
         ),
+    ]
+)
+
+let reports = library(
+    "Reports",
+    session + [
+        "Cells", "DockerCommands", "EmbeddedFiles", "Localization", "NodeCalls", "Operations",
+        "Scheduling", "Stacks", "YAMLText",
+    ]
+)
+
+let procedures = library(
+    "Procedures",
+    session + nio + [
+        "Decompression", "Grammar", "Hosting", "NodeAccess", "POSIX", "Reports", "Sending",
     ]
 )
 
@@ -201,21 +218,15 @@ let console = layer(
                 .linkedLibrary("ncurses", .when(platforms: [.macOS])),
             ]
         ),
-        library("Cells", ["Basics"]),
+
         library("Theming", ["Cells", "Basics", "EmbeddedFiles", "POSIX", "CTOML"]),
         library("Curses", ["CNcurses", "Theming", "Cells", "Basics"]),
-        library(
-            "Reports",
-            session + [
-                "Cells", "DockerCommands", "EmbeddedFiles", "Localization", "NodeCalls",
-                "Operations", "Scheduling", "Stacks", "YAMLText",
-            ]
-        ),
+
         library(
             "Console",
             session + [
                 "Cells", "DockerCommands", "Grammar", "Lessons", "Localization", "NodeCalls",
-                "Operations", "Reports", "Scheduling", "Stacks",
+                "Operations", "Procedures", "Reports", "Scheduling", "Stacks",
             ]
         ),
         library(
@@ -244,7 +255,10 @@ let training = layer(
     ]
 )
 
-let layers = [support, core, engine, runtime, operations, console, training].flatMap { $0 }
+let layers = [
+    support, core, engine, runtime, operations, [reports, procedures], console, training,
+]
+.flatMap { $0 }
 let program = [
     library("CLI", layers.map { .byName(name: $0.name) } + [argumentParser]),
     .executableTarget(
@@ -334,6 +348,7 @@ let parserTests: Target =
 let suitesByLayer: KeyValuePairs<String, [Target]> = [
     "Support": [
         tests("Basics", ["Basics"]),
+        tests("Cells", ["Cells", "ScreenKit"]),
         tests("Ciphers", ["Ciphers"]),
         tests("Localization", ["Localization"]),
         tests("TLS", nio + ["TLS", "Basics", "ProgramKit"]),
@@ -378,10 +393,10 @@ let suitesByLayer: KeyValuePairs<String, [Target]> = [
     "Operations": [
         tests("NodeAccess", ["NodeAccess", "Hosting", "ProgramKit", "Reports"]),
         tests("Operations", ["Operations", "Stacks", "SwarmWorld", "MirrorKit", "UndoKit"]),
-        tests("Stacks", ["Stacks", "Hosting", "Localization"]),
+        tests("Stacks", ["Sending", "Stacks", "Hosting", "Localization"]),
     ],
     "Console": [
-        tests("Cells", ["Cells", "ScreenKit"]),
+
         tests("ConfigFile", ["ConfigFile"]),
         tests(
             "Console",
@@ -443,7 +458,7 @@ let package = Package(
 /// or request of a large cluster.
 let unoptimized: Set = [
     "CLI", "Classroom", "Compose", "ConfigFile", "ContainerShell", "DockerCommands", "Lessons",
-    "Grammar", "Machines", "NodeAccess", "Stacks",
+    "Grammar", "Machines", "NodeAccess", "Procedures", "Sending", "Stacks",
     "Agreement", "CastCommand", "FuzzCommand", "JourneyKit", "ProgramKit", "ScreenReview",
 ]
 /// The targets that get Swift's optimizations, but not LLVM's.
@@ -453,7 +468,9 @@ let partlyOptimized: Set = ["Console", "ConsoleLoop"]
 /// Large targets whose interface a separate job emits, so that editing a function keeps it the same.
 ///
 /// The targets that import them then need no rebuild. The job checks each declaration again.
-let oftenEdited: Set = ["CLI", "Console", "Localization", "Operations", "Reports", "Stacks"]
+let oftenEdited: Set = [
+    "CLI", "Console", "Localization", "Operations", "Procedures", "Reports", "Stacks",
+]
 for target in package.targets where target.swiftSettings != nil {
     var flags = oftenEdited.contains(target.name) ? [] : ["-no-emit-module-separately-wmo"]
     // Cross-module optimization prevents that job, and helps only the inlinable types of Basics.

@@ -2,7 +2,9 @@ import ArgumentParser
 import Basics
 import Glibc
 import Grammar
+import NodeAccess
 import Operations
+import Procedures
 import Stacks
 import Synchronization
 
@@ -12,7 +14,8 @@ package enum Program {
     package static func main() async {
         MemoryRelease.begin()
         OpenFiles.raiseLimit()
-        ReleaseAuthor.use { OperationOwner.currentAuthor }
+        OperationOwner.signReleases()
+        NodeEngines.connect(by: UserConfig.engines)
         let commands = Skep.configuration.subcommands.flatMap { command -> [String] in
             [command._commandName] + command.configuration.aliases
         }
@@ -73,7 +76,7 @@ package enum Program {
             }
         } catch  where !(error is ExitCode) && Skep.exitCode(for: error) == .failure {
             // ArgumentParser would print Swift's dump of the error.
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 }

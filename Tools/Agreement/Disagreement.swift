@@ -33,7 +33,7 @@ extension Prediction {
     ///   - outcome: what happened.
     ///   - isExact: whether skep could know how each image behaves.
     /// - Returns: the disagreements.
-    func disagreements(with outcome: Outcome, isExact: Bool) -> [Disagreement] {
+    func disagreements(with outcome: ObservedOutcome, isExact: Bool) -> [Disagreement] {
         func wrong(_ fact: Disagreement.Fact, _ detail: String) -> Disagreement {
             Disagreement(source: source, fact: fact, detail: "\(name): \(detail)")
         }
@@ -62,7 +62,7 @@ extension Prediction {
     }
 
     private func differences(
-        from outcome: Outcome,
+        from outcome: ObservedOutcome,
         in service: ObservedCluster.Service
     ) -> [(Disagreement.Fact, String)] {
         var found: [(Disagreement.Fact, String)] = []
@@ -111,7 +111,7 @@ extension Prediction {
     }
 }
 
-extension Outcome {
+extension ObservedOutcome {
     /// Returns the reason why a fact about a service could not be predicted, if there is one.
     fileprivate func limit(
         on fact: Disagreement.Fact,

@@ -1,9 +1,9 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-
 import Operations
 import POSIX
+import Procedures
 import SwarmModel
 import SwarmStore
 
@@ -44,7 +44,7 @@ struct BackupCommand: ScriptCommand {
 
     func run(in console: HostingConsole?) async throws {
         let progress = ProgressLine(isQuiet: quiet, in: console)
-        let output = StackFiles.expanded(output)
+        let output = output.expandingHome
 
         try await ScriptRun(target: target, progress: progress, onlyReads: true).run { session in
             let snapshot = await session.snapshot()
@@ -70,7 +70,7 @@ struct BackupCommand: ScriptCommand {
                 (backup.configs.count, "config"), (backup.nodes.count, "node"),
             ]
             progress.note(
-                "wrote \(output == BackupFile.standardStream ? "the backup" : output): "
+                "wrote \(output == .standardStream ? "the backup" : output): "
                     + counts.map { "\($0) \($1)\($0 == 1 ? "" : "s")" }.joined(separator: ", ")
             )
             for (noun, names) in [("secrets", backup.secrets), ("volumes", backup.volumes)]
@@ -98,18 +98,18 @@ struct BackupCommand: ScriptCommand {
         async throws -> SwarmBackup
     {
         if let lost = snapshot.lostContact {
-            throw CLIError("the cluster is unreachable: \(lost.reason)")
+            throw RunError("the cluster is unreachable: \(lost.reason)")
         }
         try snapshot.requireAccess(to: ["network", "secret", "config"])
         guard snapshot.unreadable.isEmpty else {
-            throw CLIError(
+            throw RunError(
                 "skep cannot read \(snapshot.unreadable.count) of the swarm's objects. Run skep status to list them."
             )
         }
         var specs: [ServiceID: JSONValue] = [:]
         for service in snapshot.store.services {
             guard let text = await session.json(of: .service(service.id)) else {
-                throw CLIError(
+                throw RunError(
                     "cannot read service \(service.name). If it was just removed, try again."
                 )
             }

@@ -1,11 +1,10 @@
-import ClusterSession
 import Basics
 import ContainerShell
 import Decompression
 import Glibc
 import Operations
 import POSIX
-import SwarmModel
+import Procedures
 import SwarmStore
 
 /// Reads and writes the archive of a ``SwarmBackup``.
@@ -15,15 +14,12 @@ enum BackupFile {
     /// A parsed value needs far more memory than its text.
     private static let valueLimit = 5_000_000
 
-    /// The path that stands for stdin or stdout.
-    static let standardStream = "-"
-
     static func read(_ path: String) throws -> SwarmBackup {
-        guard path == standardStream else {
+        guard path == .standardStream else {
             return try backup(in: try InputFile.read(path, limit: sizeLimit), from: path)
         }
         guard !OutputTerminal.standardInput.isTerminal else {
-            throw CLIError("cannot read a backup from a terminal: redirect the input")
+            throw RunError("cannot read a backup from a terminal: redirect the input")
         }
         return try backup(in: try InputFile.standardInput(limit: sizeLimit), from: "stdin")
     }
@@ -31,7 +27,7 @@ enum BackupFile {
     private static func backup(in file: [UInt8], from path: String) throws -> SwarmBackup {
         let bytes = try unpacked(file, from: path)
         guard !hasTooManyValues(bytes) else {
-            throw CLIError(
+            throw RunError(
                 "\(path) has more than \(valueLimit) JSON values. Use a file that skep backup wrote."
             )
         }
@@ -39,16 +35,16 @@ enum BackupFile {
         let json =
             SingleFileArchive.file(named: SwarmBackup.fileName, in: bytes)
             ?? (try? Array(TextFile.text(of: bytes).utf8)) ?? bytes
-        do { return try SwarmBackup(json: json) } catch { throw CLIError("\(path): \(error)") }
+        do { return try SwarmBackup(json: json) } catch { throw RunError("\(path): \(error)") }
     }
 
     private static func unpacked(_ file: [UInt8], from path: String) throws -> [UInt8] {
         let bytes: [UInt8]?
         do { bytes = try Decompressor.unpacked(file, limit: sizeLimit) } catch {
-            throw CLIError("cannot read \(path): \(error)")
+            throw RunError("cannot read \(path): \(error)")
         }
         guard let bytes else {
-            throw CLIError("cannot read \(path): it is larger than \(sizeLimit >> 20) MiB")
+            throw RunError("cannot read \(path): it is larger than \(sizeLimit >> 20) MiB")
         }
         return bytes
     }
@@ -74,27 +70,17 @@ enum BackupFile {
     static func write(_ backup: SwarmBackup, of store: Store, to path: String) throws {
         let json = Array((try OrderedJSON.indented(backup) + "\n").utf8)
         let archive = SingleFileArchive.bytes(of: json, named: SwarmBackup.fileName, at: .now)
-        guard path != standardStream else {
+        guard path != .standardStream else {
             try self.backup(in: archive, from: "the new backup").verify(against: store)
             return try StandardOutput.write(archive: archive)
         }
         let contents = try Compressor(forFile: path).compress(archive, isLast: true)
         try PrivateFile.write(contents, to: path) { draft in
             do { try read(draft).verify(against: store) } catch {
-                throw CLIError(
+                throw RunError(
                     "\(path) was not changed, because the new backup cannot be restored: \(error)"
                 )
             }
         }
-    }
-}
-
-extension ClusterSnapshot {
-    /// A file from a rehearsal could replace a real backup, or be taken for one.
-    func requireOriginal() throws(CLIError) {
-        guard origin != nil else { return }
-        throw CLIError(
-            "this is a rehearsal, whose volumes and secrets are empty. Write the file from the real swarm's tab."
-        )
     }
 }

@@ -4,6 +4,7 @@ import ClusterSession
 import Forecasting
 import Hosting
 import Operations
+import Procedures
 import SwarmModel
 import SwarmStore
 

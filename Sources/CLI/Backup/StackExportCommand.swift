@@ -3,6 +3,7 @@ import ClusterSession
 import Compose
 import Grammar
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -44,7 +45,7 @@ struct StackExportCommand: ScriptCommand {
             let name =
                 (try? NameResolver(changing: snapshot, progress).stack(self.name)) ?? self.name
             let services = store.services.filter { $0.stack == name }
-            guard !services.isEmpty else { throw CLIError(noSuch: "stack", name) }
+            guard !services.isEmpty else { throw RunError(noSuch: "stack", name) }
             let approved = services.map { service in
                 var copy = service
                 copy.spec =

@@ -1,9 +1,10 @@
-import ConfigFile
-import NodeAccess
 import ArgumentParser
 import ClusterSession
+import ConfigFile
 import EngineClient
 import FoundationEssentials
+import NodeAccess
+import Procedures
 
 /// `skep attach`: opens the console on a real Docker Swarm.
 struct AttachCommand: AsyncParsableCommand {
@@ -120,7 +121,7 @@ struct AttachCommand: AsyncParsableCommand {
             try await open(sessions, options: options)
         } catch {
             for session in sessions { await session.close() }
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 

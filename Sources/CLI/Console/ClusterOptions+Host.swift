@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import FoundationEssentials
 import Hosting
+import Procedures
 import SwarmModel
 
 extension ClusterOptions {
@@ -16,7 +17,7 @@ extension ClusterOptions {
             let own = try StateDirectory.standard()
             return name.map { StateDirectory(path: own.path + "/" + $0) } ?? own
         } catch {
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 
@@ -44,7 +45,7 @@ extension ClusterOptions {
                 clock: ShiftedClock(system: system, age: age)
             )
         } catch {
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 }

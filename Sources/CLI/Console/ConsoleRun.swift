@@ -16,6 +16,7 @@ import Localization
 import NodeAccess
 import NodeCalls
 import Operations
+import Procedures
 import Recording
 import SwarmModel
 import Theming
@@ -87,7 +88,7 @@ struct ConsoleRun {
             try await run(host, on: screen, actions: actions, demo: demo)
         } catch {
             screen.close()
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 
@@ -112,7 +113,7 @@ struct ConsoleRun {
             )
         } catch {
             screen.close()
-            throw CLIError(error)
+            throw RunError(error)
         }
         // After a clean exit, the next demo starts from scratch.
         if isDiscarded { directory.discard() }
@@ -142,7 +143,7 @@ struct ConsoleRun {
         do throws(ThemeError) {
             return try ThemeLibrary.ofThisProgram.theme(named: name)
         } catch {
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 
@@ -156,7 +157,7 @@ struct ConsoleRun {
             screen.use(user.configuration.signals)
             return screen
         } catch {
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 

@@ -4,6 +4,7 @@ import Console
 import ConsoleLoop
 import Glibc
 import POSIX
+import Procedures
 import Reports
 
 /// A `--plain` run, which prints events to stdout line by line.
@@ -13,8 +14,8 @@ struct PlainRun {
     /// Prints events until stdout is closed, the session ends or a termination signal arrives.
     ///
     /// - Returns: the write error, or `nil` if the run ended for another reason.
-    func run() async -> CLIError? {
-        await withTaskGroup(of: CLIError?.self) { group in
+    func run() async -> RunError? {
+        await withTaskGroup(of: RunError?.self) { group in
             group.addTask { await announce() }
             group.addTask {
                 await Termination.wait()
@@ -30,15 +31,15 @@ struct PlainRun {
         }
     }
 
-    private func announce() async -> CLIError? {
+    private func announce() async -> RunError? {
         // A closed pipe is a normal way to end.
         signal(SIGPIPE, SIG_IGN)
         var lines = EventLines()
         var error = Self.write(lines.read(await session.snapshot(), at: .now))
-        guard error == 0 else { return CLIError(writing: error) }
+        guard error == 0 else { return RunError(writing: error) }
         for await snapshot in await session.snapshots() {
             error = Self.write(lines.read(snapshot, at: .now))
-            guard error == 0 else { return CLIError(writing: error) }
+            guard error == 0 else { return RunError(writing: error) }
         }
         return nil
     }

@@ -1,6 +1,7 @@
 import ArgumentParser
 import Compose
 import Grammar
+import Procedures
 
 /// `skep demo`: opens the console on a prepared cluster and starts a rolling update.
 struct DemoCommand: AsyncParsableCommand {
@@ -66,7 +67,7 @@ struct DemoCommand: AsyncParsableCommand {
         do {
             own = files.isEmpty ? nil : try DemoStack(files: files, name: name, rules: rules)
         } catch {
-            throw CLIError(error)
+            throw RunError(error)
         }
         try await ConsoleRun(options: options).openDemo(of: own)
     }

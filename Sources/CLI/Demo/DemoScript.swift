@@ -1,10 +1,11 @@
-import Operations
 import Basics
 import ClusterSession
 import Compose
 import Console
 import Hosting
 import Lessons
+import Operations
+import Procedures
 import Stacks
 import SwarmModel
 import SwarmStore
@@ -53,7 +54,7 @@ struct DemoScript: Sendable {
         } catch {
             await session.close()
             if isTemporary { directory.discard() }
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 
@@ -115,12 +116,7 @@ struct DemoScript: Sendable {
             )
             // The demo's stacks stand for those that docker has deployed.
             deployment.isRecorded = false
-            let loop = OperationLoop<StackDeployment>(
-                session: session,
-                progress: .forwarding { _ in },
-                interval: .milliseconds(5)
-            )
-            if let error = try await loop.run(deployment).error { throw error }
+            try await deployment.send(to: session)
         }
     }
 

@@ -2,6 +2,7 @@ import Basics
 import Compose
 import FoundationEssentials
 import Operations
+import Procedures
 import Stacks
 import SwarmModel
 import SwarmStore
@@ -28,7 +29,7 @@ struct DemoStack: Sendable {
 
     /// Names the stack after its file, or after its directory as Compose does.
     private static func name(of file: String) -> String {
-        let url = URL(filePath: StackFiles.expanded(file)).absoluteURL.standardized
+        let url = URL(filePath: file.expandingHome).absoluteURL.standardized
         let base = String(url.lastPathComponent.prefix { $0 != "." })
         let name =
             usualFileNames.contains(base) ? url.deletingLastPathComponent().lastPathComponent : base

@@ -1,10 +1,8 @@
 import ArgumentParser
-import ClusterSession
 import Grammar
 import Operations
+import Procedures
 import Stacks
-import SwarmModel
-import SwarmStore
 
 /// `skep deploy -c FILE STACK`: deploys a stack, and waits for it to converge.
 struct DeployCommand: ScriptCommand {
@@ -70,8 +68,6 @@ struct DeployCommand: ScriptCommand {
     @OptionGroup var output: OutputOptions
     @OptionGroup var target: TargetOptions
 
-    var asksFirst: Bool { true }
-
     private var stack: StackDeployOptions { arguments.stack }
 
     func validate() throws {
@@ -94,7 +90,6 @@ struct DeployCommand: ScriptCommand {
         request.rollout.hasProbe = probe.maxErrors != nil
         request.message = message
         request.waits = !detaching.detach
-        let ready = request
         if isDryRun {
             let run = ScriptRun(
                 target: target,
@@ -103,71 +98,11 @@ struct DeployCommand: ScriptCommand {
                 onlyReads: true,
                 reportsOutcome: true
             )
-            return try await PlanCommand.show(ready, hasForecast: true, output, run)
+            return try await run.perform(PlanDeployment(request, hasForecast: true))
         }
-        try await waiting.run(on: target, progress, probe, isStaged: ready.rollout.isStaged) {
-            session,
-            wait in
-            let runner = StackRunner(wait: wait.following(detaching))
-            try await runner.waitForRemoval(of: stack.name)
-            var request = try await beforeAnyChange { try await ready.prepared(in: session) }
-            request.allowsNoEligibleNode = wait.allowsNoEligibleNode
-            if progress.needsConfirmation {
-                let confirmed = try await confirmPlan(of: request, in: session, progress)
-                request.expected = request.expected ?? confirmed
-            }
-            if pullsFirst {
-                try await beforeAnyChange {
-                    try request.check(in: await session.snapshot().store)
-                    try await PullRunner(session: session, progress: progress).pull(for: request)
-                }
-            }
-            return try await output.finish(after: progress) { try await runner.deploy(request) }
-        }
-    }
-
-    /// Shows the plan in a console, and returns the state of the stack that the user has confirmed.
-    private func confirmPlan(
-        of request: StackRequest,
-        in session: any ClusterSession,
-        _ progress: ProgressLine
-    ) async throws -> PlanIndex {
-        let plan = await PlanResponse(of: request, hasForecast: true, in: session, progress)
-        try output.print(plan.response, after: progress)
-        if plan.rejection != nil { try SkepExitCode.failed.finish() }
-        try await progress.confirm("Deploy stack \(stack.name)?")
-        return plan.index
-    }
-}
-
-extension OutputOptions {
-    /// Prints the result of a stack's change, or the steps that it has completed and skipped.
-    func finish(after progress: ProgressLine, _ change: () async throws -> StackRunner.Outcome)
-        async throws -> SkepExitCode
-    {
-        do {
-            let outcome = try await change()
-            let index = PlanIndex(of: outcome.stack, in: outcome.result.snapshot.store)
-            return try finish(
-                outcome.result,
-                after: progress,
-                facts: [
-                    "Stack": .string(outcome.stack), "Index": .number("\(index)"),
-                    "Deploy": outcome.number.map { .number("\($0)") } ?? .null,
-                ]
-            )
-        } catch let error as StackError {
-            switch error {
-            case .partial(_, let completed):
-                for line in completed { progress.warn("completed before the failure: \(line)") }
-            case .stopped(let left, let unanswered):
-                for line in left { progress.warn("not applied: \(line)") }
-                if let unanswered {
-                    progress.warn("may have been applied (no response): \(unanswered)")
-                }
-            default: break
-            }
-            throw CLIError(error.message)
+        let deploy = Deploy(request, pullsFirst: pullsFirst)
+        try await waiting.run(on: target, progress, probe, isStaged: request.rollout.isStaged) {
+            try await RunContext($0.following(detaching)).run(deploy)
         }
     }
 }

@@ -2,10 +2,11 @@ import ArgumentParser
 import Basics
 import Grammar
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 
-struct LabelCommand: RequestCommand {
+struct LabelCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "label",
         abstract: "Add or remove labels of a node or a service.",
@@ -32,16 +33,6 @@ struct LabelCommand: RequestCommand {
     func validate() throws { _ = try KeyEdit.parse(words.last ?? "") }
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console) { runner, snapshot in
-            let resolver = NameResolver(changing: snapshot, runner.progress)
-            let (subject, edits) = try resolver.labelChange(words)
-            if let id = subject.service {
-                return try await runner.run("Label", [ServiceRequest(.labels(edits), of: id)])
-            }
-            return try await runner.run(
-                "Label",
-                subject.node.map { [NodeRequest(.labels(edits), of: $0)] } ?? []
-            ) { _ in .done }
-        }
+        try await options.run(SetLabels(words), in: console)
     }
 }

@@ -1,11 +1,6 @@
 import ArgumentParser
-import Basics
-import ClusterSession
 import Grammar
-import NodeCalls
-import Reports
-import SwarmModel
-import SwarmStore
+import Procedures
 
 /// `skep pull IMAGE`: pulls an image on the nodes ahead of an update.
 struct PullCommand: ScriptCommand {
@@ -56,52 +51,6 @@ struct PullCommand: ScriptCommand {
     }
 
     func run(in console: HostingConsole?) async throws {
-        try await change.run(in: console) { session, progress in
-            let store = await session.snapshot().store
-            let desired = try service.map { try ServiceSelection(in: store, progress).one($0) }
-            let imagePull = try ImagePullRequest(
-                image,
-                for: desired,
-                parallelism: parallel ?? ImagePullRequest.standardParallelism,
-                in: store
-            )
-            guard !imagePull.nodes.isEmpty else {
-                throw CLIError("no available node can run a task that uses \(imagePull.image)")
-            }
-            if change.isDryRun {
-                let names = imagePull.nodes.compactMap { store.node($0)?.displayName }
-                progress.note("would pull \(imagePull.image) on \(names.joined(separator: ", "))")
-                return .done
-            }
-            let run = try await PullRunner(session: session, progress: progress).pull(imagePull)
-            try change.output.print(Self.response(run, in: store), after: progress)
-            return run.isComplete ? .done : .failed
-        }
-    }
-
-    private static func response(_ run: PullRun, in store: Store) -> CommandReport {
-        var response = CommandReport(
-            schema: "skep.pull/1",
-            list: "Nodes",
-            titles: ["NODE", "IMAGE", ""]
-        )
-        response.facts = [.init(key: "Image", value: .string(run.imagePull.image))]
-        response.rows = run.imagePull.nodes.map { id in
-            let name = store.node(id)?.displayName ?? id.description
-            let (state, reason, color): (String, String, ANSIColors.Color?) =
-                switch run.steps[id] {
-                case .there(isNew: true)?: ("pulled", "", .good)
-                case .there(isNew: false)?: ("present", "", .good)
-                case .passedOver(let reason)?: ("skipped", reason, .dim)
-                case .failed(let reason)?: ("failed", reason, .bad)
-                case nil, .pulling?, .byTask?: ("failed", "the pull did not finish", .bad)
-                }
-            return CommandReport.Row(
-                name: name,
-                json: ["Node": .string(name), "State": .string(state), "Reason": .string(reason)],
-                cells: [.init(name), .init(state, color), .init(reason)]
-            )
-        }
-        return response
+        try await change.run(PullImage(image, for: service, parallel: parallel), in: console)
     }
 }

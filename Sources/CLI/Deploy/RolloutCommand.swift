@@ -1,11 +1,9 @@
 import ArgumentParser
 import ClusterSession
 import Grammar
-import Localization
 import Operations
+import Procedures
 import Reports
-import SwarmModel
-import SwarmStore
 
 /// `skep rollout`: manages service updates and stack deployments.
 struct RolloutCommand: AsyncParsableCommand {
@@ -57,7 +55,9 @@ struct RolloutStatusCommand: ScriptCommand {
         let progress = ProgressLine(output, in: console)
         try await ScriptRun(target: target, progress: progress).run { session in
             let snapshot = await session.snapshot()
-            let services = try selection.services(in: snapshot.store, progress)
+            let services = try ServiceSelection(in: snapshot.store, progress).services(
+                selection.names
+            )
             var watch = RolloutWatch(
                 services.map { ServiceWatch($0, after: .lastUpdate, now: snapshot.now) }
             )
@@ -67,13 +67,13 @@ struct RolloutStatusCommand: ScriptCommand {
             var result = await RolloutWait(session: session, progress: progress)
                 .result(of: watch.services, outcome, in: snapshot)
             result.canaries = await CanaryStatus.compared(result.canaries, in: session)
-            return try output.finish(result, after: progress)
+            return try await progress.finish { Outcome(reporting: result) }
         }
     }
 }
 
 /// `skep rollout pause NAME…`: pauses updates that are in progress.
-struct RolloutPauseCommand: RequestCommand {
+struct RolloutPauseCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "pause",
         abstract: "Pause updates that are in progress.",
@@ -92,26 +92,12 @@ struct RolloutPauseCommand: RequestCommand {
     @OptionGroup var options: NodeOptions<DetachOption>
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console) { session, progress in
-            let services = try selection.services(
-                in: await session.snapshot().store,
-                progress,
-                where: UpdatePause.canPause
-            )
-            let requests = services.map { ServiceRequest(.pause, of: $0.id, by: .current()) }
-            let runner = ChangeRunner(
-                wait: RolloutWait(session: session, progress: progress),
-                output: options.output,
-                accepted: risks.accept,
-                isDryRun: options.isDryRun
-            )
-            return try await runner.run("Pause the update of", requests) { _ in .done }
-        }
+        try await options.run(PauseUpdates(selection.names), in: console, accepting: risks.accept)
     }
 }
 
 /// `skep rollout resume NAME…`: resumes updates that an operator or a failure has paused.
-struct RolloutResumeCommand: RequestCommand {
+struct RolloutResumeCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "resume",
         abstract: "Resume paused updates.",
@@ -130,34 +116,6 @@ struct RolloutResumeCommand: RequestCommand {
     @OptionGroup var options: UpdateOptions
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console) { runner, snapshot in
-            try await runner.resume(
-                selection.services(
-                    in: snapshot.store,
-                    runner.progress,
-                    where: UpdatePause.isPaused
-                ),
-                in: snapshot
-            )
-        }
-    }
-}
-
-extension ChangeRunner {
-    func resume(_ services: [Service], in before: ClusterSnapshot) async throws -> SkepExitCode {
-        try await run("Resume the update of", services.map { ServiceRequest(.resume, of: $0.id) }) {
-            watch in
-            var watch = watch
-            let store = await session.snapshot().store
-            let rolledBack = services.filter {
-                store.service($0.id)?.userSpec.isSameRelease(as: $0.userSpec) == false
-            }
-            for service in rolledBack { watch.noteRollback(of: service, in: before) }
-            for service in rolledBack {
-                progress.warn("\(service.name): the update failed and is being rolled back")
-            }
-            let end = try await output.finish(wait.wait(for: watch), after: progress)
-            return rolledBack.isEmpty ? end : .failed
-        }
+        try await options.run(ResumeUpdates(selection.names), in: console)
     }
 }

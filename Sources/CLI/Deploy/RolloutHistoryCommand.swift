@@ -4,6 +4,7 @@ import ClusterSession
 import Grammar
 import Localization
 import Operations
+import Procedures
 import Reports
 import Stacks
 import SwarmModel
@@ -51,7 +52,7 @@ struct RolloutHistoryCommand: ScriptCommand {
                 if let warning = snapshot.hiddenRecordsWarning { progress.warn(warning.english) }
                 try output.print(Self.response(of: service, in: snapshot), after: progress)
             } else {
-                throw CLIError("nothing found in stack: \(name)")
+                throw RunError("nothing found in stack: \(name)")
             }
             return .done
         }

@@ -2,10 +2,11 @@ import ArgumentParser
 import ClusterSession
 import Grammar
 import Operations
+import Procedures
 import SwarmModel
 
 /// `skep scale SERVICE=N…`: sets the replica counts of services.
-struct ScaleCommand: RequestCommand {
+struct ScaleCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "scale",
         abstract: "Scale one or more services.",
@@ -22,15 +23,6 @@ struct ScaleCommand: RequestCommand {
     @OptionGroup var options: UpdateOptions
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console) { runner, snapshot in
-            let known = ServiceSelection(in: snapshot.store, runner.progress)
-            let requests = try arguments.counts.map {
-                ServiceRequest(
-                    .scale($0.value),
-                    of: try known.one($0.service).id
-                )
-            }
-            return try await runner.run("Scale", requests)
-        }
+        try await options.run(ScaleServices(arguments.counts), in: console)
     }
 }

@@ -2,9 +2,10 @@ import ArgumentParser
 import ClusterSession
 import Grammar
 import Operations
+import Procedures
 import SwarmModel
 
-struct SetEnvCommand: RequestCommand {
+struct SetEnvCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "env",
         abstract: "Set or remove environment variables of a service.",
@@ -26,14 +27,6 @@ struct SetEnvCommand: RequestCommand {
     @OptionGroup var options: UpdateOptions
 
     func run(in console: HostingConsole?) async throws {
-        try await options.run(in: console) { runner, snapshot in
-            let id = try ServiceSelection(in: snapshot.store, runner.progress).one(service).id
-            let request = ServiceRequest(.environment(variables), of: id)
-            var runner = runner
-            runner.accepted += await runner.session.consent(
-                toFix: request.plan(in: snapshot, accepting: []).commands.compactMap(\.spec)
-            )
-            return try await runner.run("Update", [request])
-        }
+        try await options.run(SetEnvironment(of: service, variables), in: console)
     }
 }

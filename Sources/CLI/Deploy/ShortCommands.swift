@@ -1,6 +1,7 @@
 import ArgumentParser
+import Procedures
 
-struct RollbackCommand: RequestCommand {
+struct RollbackCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "rollback",
         abstract: "Roll back a service or stack (rollout undo).",
@@ -15,7 +16,7 @@ struct RollbackCommand: RequestCommand {
     func run(in console: HostingConsole?) async throws { try await arguments.run(in: console) }
 }
 
-struct RestartCommand: RequestCommand {
+struct RestartCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "restart",
         abstract: "Replace all tasks (rollout restart).",

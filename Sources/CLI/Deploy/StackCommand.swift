@@ -2,6 +2,7 @@ import ArgumentParser
 import Basics
 import Compose
 import Grammar
+import Procedures
 import SwarmModel
 
 /// `skep stack`: the commands for Compose files and whole stacks.

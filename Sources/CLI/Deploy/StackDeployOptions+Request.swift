@@ -1,10 +1,8 @@
-import ClusterSession
 import Compose
 import Grammar
-import NodeAccess
 import Operations
+import Procedures
 import Stacks
-import SwarmModel
 
 extension StackDeployOptions {
     /// Loads the Compose files.
@@ -21,7 +19,7 @@ extension StackDeployOptions {
             request.rollout.owner = .current()
             return request
         } catch {
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 }
@@ -38,21 +36,5 @@ extension ComposeStack {
             let others = options.filter { $0 != "depends_on" }
             return others.isEmpty ? nil : ComposeWarning.withoutEffect(others).message
         }
-    }
-}
-
-extension StackRequest {
-    /// Looks up the images and objects, and asks the nodes about the data of the changed services.
-    func prepared(in session: any ClusterSession) async throws(StackError) -> StackRequest {
-        var request = try await lookedUp(in: session)
-        let store = await session.snapshot().store
-        if store.services(of: .stack(name.text)).contains(where: \.hasUnfinishedUpdate) {
-            var lenient = request
-            lenient.rollout.accepted.append(RiskAcceptance(.release))
-            request.rollout.accepted += await session.consent(toFix: lenient.sentSpecs(in: store))
-        }
-        let services = request.restartedServices(in: store)
-        request.inventories = await NodeEngines.inventories(for: services, in: session)
-        return request
     }
 }

@@ -2,6 +2,7 @@ import ArgumentParser
 import ClusterSession
 import Grammar
 import Operations
+import Procedures
 import SwarmModel
 
 /// `skep wait SERVICE|STACK…`: waits for the latest update to finish.
@@ -34,15 +35,16 @@ struct WaitCommand: ScriptCommand {
 
     func run(in console: HostingConsole?) async throws {
         let progress = ProgressLine(output, in: console)
-        try await waiting.run(on: target, progress, probe) { session, wait in
-            let services = try selection.services(in: await session.snapshot().store, progress)
+        try await waiting.run(on: target, progress, probe) { wait in
+            let known = await ServiceSelection(in: wait.session.snapshot().store, progress)
+            let services = try known.services(selection.names)
             var wait = wait
             wait.gates = gates.gates
             wait.canaryStop = .never
             if gates.needCanary, services.allSatisfy({ $0.spec.canary == nil }) {
                 progress.warn("no canary is in progress, so the gates do not run")
             }
-            return try output.finish(try await wait.wait(forUpdatesOf: services), after: progress)
+            return Outcome(reporting: try await wait.wait(forUpdatesOf: services))
         }
     }
 }
@@ -72,13 +74,10 @@ struct WaitOptions: ParsableArguments {
     private static let grace = Duration.seconds(20)
 
     func wait(in session: any ClusterSession, _ progress: ProgressLine) -> RolloutWait {
-        RolloutWait(
-            session: session,
-            progress: progress,
-            timeout: timeout,
-            endsWhenIdle: timeout == nil,
-            allowsNoEligibleNode: eligibility.allowNoEligibleNode
-        )
+        var wait = RolloutWait(session: session, progress: progress)
+        (wait.timeout, wait.endsWhenIdle) = (timeout, timeout == nil)
+        wait.allowsNoEligibleNode = eligibility.allowNoEligibleNode
+        return wait
     }
 
     /// Runs work that enforces the timeout itself and can roll back afterward, while probing.
@@ -87,7 +86,7 @@ struct WaitOptions: ParsableArguments {
         _ progress: ProgressLine,
         _ probe: ProbeOptions?,
         isStaged: Bool = false,
-        _ work: @escaping @Sendable (any ClusterSession, RolloutWait) async throws -> SkepExitCode
+        _ work: @escaping @Sendable (RolloutWait) async throws -> Outcome
     ) async throws {
         let grace = Self.grace + (isStaged ? timeout?.duration ?? .zero : .zero)
         try await ScriptRun(
@@ -97,37 +96,13 @@ struct WaitOptions: ParsableArguments {
             grace: grace,
             reportsOutcome: true
         ).run { session in
-            guard let probe else { return try await work(session, wait(in: session, progress)) }
-            return try await probe.run(in: session, progress) { run in
+            func finish(_ run: ProbeRun?) async throws -> SkepExitCode {
                 var wait = wait(in: session, progress)
                 wait.probe = run
-                return try await work(session, wait)
+                return try await progress.finish { try await work(wait) }
             }
+            guard let probe else { return try await finish(nil) }
+            return try await probe.run(in: session, progress, finish)
         }
-    }
-}
-
-extension OutputOptions {
-    /// Prints the failure reasons of a rollout, followed by its result.
-    func finish(
-        _ result: RolloutResult,
-        after progress: ProgressLine,
-        facts: KeyValuePairs<String, JSONValue> = [:]
-    ) throws -> SkepExitCode {
-        for line in result.reasons + result.notes { progress.warn(line) }
-        if result.outcome == .timeout, result.notes.isEmpty { progress.warn("skep: timed out") }
-        var response = result.response
-        response.facts += facts.map { .init(key: $0.key, value: $0.value) }
-        try print(response, after: progress)
-        if result.outcome == .canary,
-            let name = result.canaries.values.map(\.member.service).map({ $0.stack ?? $0.name })
-                .min()
-        {
-            let isManual = result.canaries.values.contains(where: \.canary.isManual)
-            progress.note(
-                "Next: skep \(isManual ? "rollout promote" : "wait") \(QuotedCommand.quoted(name)), or skep rollout abort \(QuotedCommand.quoted(name))."
-            )
-        }
-        return result.outcome.end
     }
 }

@@ -1,4 +1,5 @@
 import FoundationEssentials
+import Procedures
 
 /// Opens URLs in the user's browser if there is a graphical display.
 enum Browser {

@@ -1,9 +1,10 @@
-import POSIX
 import Basics
 import Cells
 import Console
 import FoundationEssentials
 import Glibc
+import POSIX
+import Procedures
 import Recording
 import SwarmModel
 import Theming
@@ -56,7 +57,7 @@ extension SystemEnvironment {
     var directory: String { FileManager.default.currentDirectoryPath }
 
     func changeDirectory(to path: String) -> EngineError? {
-        let location = path == "~" ? StackFiles.expanded("~/") : StackFiles.expanded(path)
+        let location = path == "~" ? "~/".expandingHome : path.expandingHome
         if chdir(location) == 0 { return nil }
         return EngineError(status: 400, message: "cd: \(path): \(String(cString: strerror(errno)))")
     }
@@ -79,7 +80,7 @@ extension SystemEnvironment {
 
     /// Resolves an absolute, `~/` or relative path to an absolute path.
     private static func path(of typed: String) -> String {
-        let name = StackFiles.expanded(typed)
+        let name = typed.expandingHome
         return name.hasPrefix("/") ? name : FileManager.default.currentDirectoryPath + "/" + name
     }
 

@@ -1,14 +1,14 @@
-import Basics
 import ClusterSession
 import Compose
 import Console
+import ConsoleLoop
 import Localization
 import Operations
+import Procedures
 import Stacks
 import SwarmModel
-import SwarmStore
 
-// Planning, deployment and removal of stacks.
+// Reads stack files, and keeps their plans until the user confirms them.
 extension SystemEnvironment {
     func planStack(
         _ call: StackCall,
@@ -43,107 +43,12 @@ extension SystemEnvironment {
     }
 
     func script(of operation: OperationID) throws(EngineError) -> any ForecastScript {
-        guard let request = planned(by: operation) else {
-            throw EngineError(status: 409, message: "the plan has expired: run the command again")
-        }
+        guard let request = planned(by: operation) else { throw EngineError.expiredPlan }
         return try request.checkedDryRun()
     }
 
-    func deployStack(
-        _ operation: OperationID,
-        isStopped: @escaping @Sendable () -> Bool,
-        report: @escaping @Sendable (SafeText) -> Void
-    ) async -> OperationOutcome {
-        guard let request = recall(operation) else {
-            return .failed(
-                EngineError(status: 409, message: "the plan has expired: run the command again")
-            )
-        }
-        var runner = StackRunner(
-            wait: RolloutWait(
-                session: session,
-                progress: .forwarding(to: report),
-                isStopped: isStopped
-            )
-        )
-        // The console is there anyway, so it stays for a change that needs skep.
-        let snapshot = await session.snapshot()
-        let (store, now) = (snapshot.store, snapshot.now)
-        runner.wait.isDetached =
-            !request.waits && request.awaitedRuns(in: store).isEmpty
-            && request.sentSpecs(in: store).allSatisfy {
-                $0.reasonToStay(in: store, now: now) == nil
-            }
-        return await Self.end(reporting: runner.wait.progress) {
-            try await runner.waitForRemoval(of: request.name.text)
-            return try await runner.deploy(request)
-        }
-    }
-
-    func rollBackStack(
-        _ rollback: StackRollback,
-        isStopped: @escaping @Sendable () -> Bool,
-        report: @escaping @Sendable (SafeText) -> Void
-    ) async -> OperationOutcome {
-        let wait = RolloutWait(
-            session: session,
-            progress: .forwarding(to: report),
-            isStopped: isStopped
-        )
-        return await Self.end(reporting: wait.progress) {
-            try await StackRunner(wait: wait).undo(rollback, checksImages: true)
-        }
-    }
-
-    private static func end(
-        reporting progress: ProgressLine,
-        of change: () async throws -> StackRunner.Outcome
-    ) async -> OperationOutcome {
-        do {
-            let result = try await change().result
-            for line in result.reasons + result.notes { progress.warn(line) }
-            if result.outcome.end == .done { return .done }
-            return .failed(
-                EngineError(status: 400, message: result.notes.first ?? result.reasons.first ?? "")
-            )
-        } catch let error as StackError {
-            return end(error)
-        } catch is CancellationError {
-            return .stopped(left: ["the remaining waves and steps"], unanswered: nil)
-        } catch {
-            return .failed(EngineError(status: 400, message: "\(error)"))
-        }
-    }
-
-    func removeStack(
-        _ name: String,
-        isStopped: @Sendable () -> Bool,
-        report: @Sendable (SafeText) -> Void
-    ) async -> OperationOutcome {
-        do throws(StackError) {
-            try await StackRemoval(session: session).remove(name, isStopped: isStopped) {
-                report(SafeText(sanitizing: $0.line))
-            }
-            return .done
-        } catch {
-            return Self.end(error)
-        }
-    }
-
-    private static func end(_ error: StackError) -> OperationOutcome {
-        if case .partial(_, let completed) = error {
-            return .partlyApplied(
-                EngineError(status: 400, message: error.message),
-                made: completed.map { SafeText(sanitizing: $0) }
-            )
-        }
-        guard case .stopped(let left, let unanswered) = error else {
-            return .failed(EngineError(status: 400, message: error.message))
-        }
-        return .stopped(
-            left: left.map { SafeText(sanitizing: $0) },
-            unanswered: unanswered.map { SafeText(sanitizing: $0) }
-        )
+    func deployment(plannedBy operation: OperationID) -> (any Procedure)? {
+        recall(operation).map(Deploy.init(previewed:))
     }
 
     func read(_ path: String) -> Result<[UInt8], EngineError> {

@@ -6,7 +6,7 @@ import Curses
 import FoundationEssentials
 import NodeAccess
 import NodeCalls
-import Operations
+import Procedures
 import Stacks
 import SwarmModel
 import Synchronization
@@ -48,29 +48,6 @@ final class SystemEnvironment: ConsoleEnvironment {
     func ask(_ call: NodeCall, report: @escaping @Sendable (NodeReply) -> Void) async {
         if case .shell(let number) = call { return await comeBack(toShell: number) }
         await engines.ask(call, report: report)
-    }
-
-    func checkBuilds(of specs: [ServiceSpec]) async throws(EngineError) -> [String] {
-        let warnings = try await BuildCheck(session: session, engines: engines).warnings(for: specs)
-        var denied: [ServiceSpec] = []
-        for spec in specs
-        where await RollbackLogin(for: spec, sendsLogin: false, in: session) == .stored {
-            denied.append(spec)
-        }
-        return try await warnings
-            + ImageCheck(session: session, engines: engines).warnings(for: denied)
-    }
-
-    func provideImage(of spec: ServiceSpec, sendsLogin: Bool) async throws(EngineError) -> [String]
-    {
-        let image = spec.withoutMarker.task.container.image
-        let response = await ImageResponse(
-            image,
-            from: session,
-            RequestOptions(sendsRegistryAuth: sendsLogin)
-        )
-        guard response.rulesOutPull else { return [] }
-        return try await ImageCheck(session: session, engines: engines).warnings(for: [spec])
     }
 
     func lessons() async -> [LessonEntry] {

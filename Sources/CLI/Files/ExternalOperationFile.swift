@@ -1,6 +1,7 @@
 import Console
 import FoundationEssentials
 import Hosting
+import Procedures
 
 /// Stores operations from outside the console in the state directory, so that a resumed demo still
 /// shows them.

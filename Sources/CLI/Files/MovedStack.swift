@@ -1,6 +1,7 @@
-import Operations
 import Compose
 import FoundationEssentials
+import Operations
+import Procedures
 import SwarmModel
 import SwarmStore
 
@@ -24,7 +25,7 @@ enum MovedStack {
                 wrote \(file), but secrets cannot be exported. Create them in this cluster with \
                 \(lines)
                 """
-            throw CLIError(([message] + export.warnings).joined(separator: "; "))
+            throw RunError(([message] + export.warnings).joined(separator: "; "))
         }
         return ["wrote \(file); the stack keeps running in the source cluster"]
             + export.warnings
@@ -46,11 +47,11 @@ enum MovedStack {
             externalConfigs: Set(store.configs.filter { isOthers($0.spec.labels) }.map(\.name))
         )
         let manager = FileManager.default
-        let parent = StackFiles.expanded(file).dropLast(StackExport.fileName.count)
+        let parent = file.expandingHome.dropLast(StackExport.fileName.count)
         let files = export.files.map { (path: String(parent) + $0.path, data: Data($0.bytes)) }
         for (path, data) in files
         where manager.fileExists(atPath: path) && manager.contents(atPath: path) != data {
-            throw CLIError(
+            throw RunError(
                 "\(path) already exists with different contents: specify another directory"
             )
         }

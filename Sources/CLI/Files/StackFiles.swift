@@ -1,7 +1,8 @@
-package import Compose
+import Compose
 import FoundationEssentials
 import Operations
 import POSIX
+import Procedures
 
 /// Loads Compose files from the local disk.
 enum StackFiles {
@@ -28,7 +29,7 @@ enum StackFiles {
         } catch {
             let warnings = ComposeLoader.variableWarnings(input).map(\.message)
             if warnings.isEmpty { throw masked(error) }
-            throw CLIError(([masked(error).message] + warnings).joined(separator: "\n"))
+            throw RunError(([masked(error).message] + warnings).joined(separator: "\n"))
         }
     }
 
@@ -59,14 +60,14 @@ enum StackFiles {
             rules: rules,
             environment: ProcessInfo.processInfo.environment,
             dotEnv: try dotEnv(beside: paths.first ?? "", rules),
-            projectDirectory: directory(of: expanded(paths.first ?? ""))
+            projectDirectory: directory(of: (paths.first ?? "").expandingHome)
         )
     }
 
     private static func dotEnv(beside path: String, _ rules: StackRules) throws -> SourceFile? {
         let name = (path.lastIndex(of: "/").map { String(path[...$0]) } ?? "") + ".env"
         var isDirectory = false
-        guard FileManager.default.fileExists(atPath: expanded(name), isDirectory: &isDirectory),
+        guard FileManager.default.fileExists(atPath: name.expandingHome, isDirectory: &isDirectory),
             !isDirectory
         else { return nil }
         // `docker stack deploy` ignores the file, so skep reads it only for a warning.
@@ -76,7 +77,7 @@ enum StackFiles {
 
     /// Reads a file, expanding `~/` to the home directory.
     static func contents(of path: String) throws(UnreadableFile) -> [UInt8] {
-        try read(expanded(path))
+        try read(path.expandingHome)
     }
 
     /// Returns the absolute path of a file's directory, because nodes cannot resolve relative
@@ -85,14 +86,6 @@ enum StackFiles {
         let directory = path.lastIndex(of: "/").map { String(path[...$0]) } ?? ""
         return directory.hasPrefix("/")
             ? directory : FileManager.default.currentDirectoryPath + "/" + directory
-    }
-
-    /// Expands a leading `~/` to the home directory.
-    static func expanded(_ path: String) -> String {
-        guard path.hasPrefix("~/"), let home = ProcessInfo.processInfo.environment["HOME"] else {
-            return path
-        }
-        return home + path.dropFirst()
     }
 
     private static func read(_ path: String) throws(UnreadableFile) -> [UInt8] {

@@ -1,4 +1,5 @@
 import Console
+import Procedures
 import SwarmModel
 
 /// Stores table layouts in the state directory.

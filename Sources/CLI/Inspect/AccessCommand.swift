@@ -1,12 +1,12 @@
 import ArgumentParser
 import Basics
 import ClusterSession
-import ConfigFile
 import Grammar
 import Localization
 import NodeAccess
 import NodeCalls
 import POSIX
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -106,36 +106,5 @@ struct AccessCommand: ScriptCommand {
 extension JSONValue {
     fileprivate static func milliseconds(_ duration: Duration) -> JSONValue {
         .number("\(duration.nanoseconds / 1_000_000)")
-    }
-}
-
-extension NodeEngines {
-    /// Returns connections to the nodes' engines that follow the user's configuration.
-    static func ofUser(_ session: any ClusterSession) -> NodeEngines {
-        NodeEngines(session: session, version: Skep.version) {
-            let settings = UserConfig.load().configuration.settings(for: $0)
-            return AccessSettings(
-                nodes: settings.nodes,
-                isManagerOnly: settings.isManagerOnly == true
-            )
-        }
-    }
-
-    /// Runs work with the user's connections, and closes them afterward.
-    static func using<Value>(
-        _ session: any ClusterSession,
-        _ work: (NodeEngines) async throws -> Value
-    )
-        async rethrows -> Value
-    {
-        let engines = ofUser(session)
-        do {
-            let value = try await work(engines)
-            await engines.close()
-            return value
-        } catch {
-            await engines.close()
-            throw error
-        }
     }
 }

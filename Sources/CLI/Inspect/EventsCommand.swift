@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import Grammar
 import POSIX
+import Procedures
 import Reports
 import SwarmModel
 

@@ -2,14 +2,15 @@ import ArgumentParser
 import Basics
 import ClusterSession
 import DockerCommands
-import ServerAPI
 import EngineClient
 import FoundationEssentials
 import Glibc
 import Grammar
 import NodeAccess
 import POSIX
+import Procedures
 import Reports
+import ServerAPI
 import SwarmModel
 import SwarmStore
 import Synchronization
@@ -107,10 +108,10 @@ struct ExecCommand: AsyncParsableCommand {
         do throws(EngineError) {
             keys = try DetachKeys(detachKeys)
         } catch {
-            throw CLIError("invalid detach keys (\(detachKeys))")
+            throw RunError("invalid detach keys (\(detachKeys))")
         }
         if interactive, tty, !detach, isatty(STDIN_FILENO) == 0 {
-            throw CLIError(
+            throw RunError(
                 "cannot attach stdin to a TTY-enabled container because stdin is not a terminal"
             )
         }
@@ -148,7 +149,7 @@ struct ExecCommand: AsyncParsableCommand {
         if code != 0 { throw ExitCode(code) }
     }
 
-    private func options() throws(CLIError) -> ExecOptions {
+    private func options() throws(RunError) -> ExecOptions {
         // Environment variables do not depend on the cluster.
         var generator = SeededGenerator(seed: 0)
         let store = Store(cluster: Cluster(id: ClusterID(using: &generator)))
@@ -166,7 +167,7 @@ struct ExecCommand: AsyncParsableCommand {
         do throws(DockerCommandError) {
             options.environment = try caller.variables(files: envFiles, given: env)
         } catch {
-            throw CLIError(error.message)
+            throw RunError(error.message)
         }
         options.user = user
         options.directory = workdir

@@ -1,9 +1,10 @@
-import POSIX
 import ClusterSession
 import Dispatch
-import ServerAPI
 import EngineClient
 import Glibc
+import POSIX
+import Procedures
+import ServerAPI
 import SwarmModel
 import Synchronization
 
@@ -30,7 +31,7 @@ struct ExecRun: Sendable {
                     keys: keys
                 )
                 let end = await Self.blocking { relay.run() }
-                guard end == .ended else { throw CLIError("read escape sequence") }
+                guard end == .ended else { throw RunError("read escape sequence") }
                 return try await process.exitCode()
             }
         }

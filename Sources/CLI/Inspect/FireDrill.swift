@@ -4,6 +4,7 @@ import Forecasting
 import Localization
 import Operations
 import POSIX
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore

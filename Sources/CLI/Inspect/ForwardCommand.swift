@@ -5,6 +5,7 @@ import Grammar
 import NodeAccess
 import NodeCalls
 import POSIX
+import Procedures
 import Reports
 import SwarmModel
 
@@ -65,7 +66,7 @@ struct ForwardCommand: ScriptCommand {
                 NameResolver(cluster: ClusterState(snapshot, receivedAt: .now))
             )
             let engines = NodeEngines.ofUser(session)
-            let outcome = await withTaskGroup(of: CLIError?.self) { group in
+            let outcome = await withTaskGroup(of: RunError?.self) { group in
                 for pair in pairs {
                     group.addTask { await follow(pair, of: task, engines, progress) }
                 }
@@ -86,7 +87,7 @@ struct ForwardCommand: ScriptCommand {
         of task: TaskChoice,
         _ engines: NodeEngines,
         _ progress: ProgressLine
-    ) async -> CLIError? {
+    ) async -> RunError? {
         let forward = PortForward(task: task.id, port: pair.port, localPort: pair.localPort)
         let (states, events) = AsyncStream<Result<ForwardedPort, EngineError>>.makeStream()
         let work = Task {
@@ -106,7 +107,7 @@ struct ForwardCommand: ScriptCommand {
                 }
                 last = port
             } catch {
-                return CLIError("\(task.name):\(forward.port): \(error)")
+                return RunError("\(task.name):\(forward.port): \(error)")
             }
         }
         return nil

@@ -3,6 +3,7 @@ import ClusterSession
 import EngineClient
 import FoundationEssentials
 import POSIX
+import Procedures
 import Reports
 
 /// Reads several log streams at once and delivers their lines in time order.

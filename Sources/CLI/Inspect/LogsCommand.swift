@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import Grammar
 import POSIX
+import Procedures
 import Reports
 import SwarmModel
 
@@ -103,7 +104,7 @@ struct LogsCommand: ScriptCommand {
             let start = since.flatMap { SinceOption.moment($0, in: snapshot) }
             let end = until.flatMap { SinceOption.moment($0, in: snapshot) }
             if let start, let end, end < start {
-                throw CLIError("--until is before --since, so no line can match; swap the two")
+                throw RunError("--until is before --since, so no line can match; swap the two")
             }
             let isColored = output.format == "table" && progress.standardOutput.isColored
             let lowest = level.flatMap(LogLevel.init(name:)) ?? (isColored ? .debug : nil)
@@ -120,7 +121,7 @@ struct LogsCommand: ScriptCommand {
     }
 
     private func colored(_ entry: LogFeed.Entry) -> TerminalText {
-        let color: ANSIColors.Color? =
+        let color: CommandReport.Color? =
             switch entry.level {
             case .error, .fatal: .bad
             case .warning: .warning

@@ -4,6 +4,7 @@ import ClusterSession
 import NodeAccess
 import NodeCalls
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -63,7 +64,7 @@ struct NetworkCheckCommand: ScriptCommand {
                         $0.name == network || [$0.id.description, $0.id.short].contains(network)
                     })
                 else {
-                    throw CLIError(
+                    throw RunError(
                         noSuch: "overlay network",
                         network,
                         advice: "Run docker network ls to list the networks."

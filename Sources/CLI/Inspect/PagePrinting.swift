@@ -1,7 +1,5 @@
-import Basics
 import Cells
-import Localization
-import Operations
+import Procedures
 import Reports
 import SwarmModel
 
@@ -39,7 +37,7 @@ struct PagePrinting {
 
 extension StyleRole {
     /// The closest ANSI color.
-    fileprivate var color: ANSIColors.Color? {
+    fileprivate var color: CommandReport.Color? {
         switch self {
         case .ok, .added: .good
         case .warn, .progress: .warning
@@ -52,7 +50,7 @@ extension StyleRole {
 }
 
 extension Finding.Severity {
-    var color: ANSIColors.Color {
+    var color: CommandReport.Color {
         switch self {
         case .note: .dim
         case .warning: .warning
@@ -72,29 +70,4 @@ extension Finding {
     }
 
     var json: JSONValue { FindingGroup(self).json }
-}
-
-extension JSONValue {
-    static func strings(_ values: [String]) -> JSONValue { .array(values.map { .string($0) }) }
-
-    /// The one shape of a refusal in JSON output.
-    static func refusal(_ reasons: [String]) -> JSONValue {
-        reasons.isEmpty ? .null : .string(reasons.joined(separator: "; "))
-    }
-
-    static func seconds(_ duration: Duration) -> JSONValue {
-        let tenths = duration.nanoseconds / 100_000_000
-        return .number(tenths % 10 == 0 ? "\(tenths / 10)" : "\(tenths / 10).\(abs(tenths % 10))")
-    }
-}
-
-extension [Fix] {
-    /// One line for each alternative, which ends with its command, and one for its stack file.
-    func lines(after lead: String) -> [String] {
-        let indent = lead.prefix { $0 == " " } + "  "
-        return enumerated().flatMap { index, fix in
-            let line = (index == 0 ? lead : indent + "or") + ": " + fix.text.english
-            return [line] + (fix.stackFileLines.map { ["\(indent)in the stack file: \($0)"] } ?? [])
-        }
-    }
 }

@@ -3,6 +3,7 @@ import ClusterSession
 import EngineClient
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 

@@ -6,6 +6,7 @@ import NodeAccess
 import NodeCalls
 import Operations
 import POSIX
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore

@@ -5,6 +5,7 @@ import Console
 import Grammar
 import Operations
 import POSIX
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore

@@ -5,6 +5,7 @@ import Grammar
 import NodeAccess
 import NodeCalls
 import POSIX
+import Procedures
 import Reports
 import SwarmModel
 

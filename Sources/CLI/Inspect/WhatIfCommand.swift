@@ -4,6 +4,7 @@ import ClusterSession
 import Console
 import NodeAccess
 import POSIX
+import Procedures
 import SwarmModel
 import SwarmStore
 

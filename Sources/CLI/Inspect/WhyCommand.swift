@@ -1,13 +1,14 @@
-import EngineClient
-import Operations
-import Localization
 import ArgumentParser
 import Basics
 import ClusterSession
+import EngineClient
 import Grammar
+import Localization
 import NodeAccess
 import NodeCalls
+import Operations
 import POSIX
+import Procedures
 import Reports
 import SwarmModel
 

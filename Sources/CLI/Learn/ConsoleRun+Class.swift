@@ -1,6 +1,6 @@
 import Basics
-import Classroom
 import Cells
+import Classroom
 import Console
 import ConsoleLoop
 import Curses
@@ -8,6 +8,7 @@ import EngineClient
 import EngineServer
 import Localization
 import POSIX
+import Procedures
 
 // The trainer's side of a class.
 extension ConsoleRun {
@@ -18,7 +19,7 @@ extension ConsoleRun {
         do {
             try directory.open()
         } catch {
-            throw CLIError("cannot create the class: \(errorText(error))")
+            throw RunError("cannot create the class: \(errorText(error))")
         }
         var board = ClassBoard()
         let path =
@@ -38,7 +39,7 @@ extension ConsoleRun {
                 board.isRemote = true
                 board.lessonFile = isFile ? name : nil
             } catch {
-                throw CLIError(error)
+                throw RunError(error)
             }
         }
         do {

@@ -7,6 +7,7 @@ import FoundationEssentials
 import Hosting
 import Lessons
 import Localization
+import Procedures
 
 /// Serves the most recently opened lesson at the requested addresses.
 ///
@@ -46,7 +47,7 @@ extension ConsoleRun {
             await run.run([try await run.start(lesson, step: step, on: screen)], on: screen)
         } catch {
             screen.close()
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 

@@ -8,6 +8,7 @@ import FoundationEssentials
 import Hosting
 import Lessons
 import Localization
+import Procedures
 
 /// `skep learn`: runs interactive lessons on prepared clusters.
 struct LearnCommand: AsyncParsableCommand {
@@ -150,7 +151,7 @@ struct LearnCommand: AsyncParsableCommand {
         if let invitation = try invitation() {
             // This directory's contents are shared with the trainer over the network.
             guard let path = PrivateDirectory.make(for: "class") else {
-                throw CLIError("cannot create a temporary directory for the class")
+                throw RunError("cannot create a temporary directory for the class")
             }
             defer { try? FileManager.default.removeItem(atPath: path) }
             let directory = ClassDirectory(path: path)
@@ -162,10 +163,10 @@ struct LearnCommand: AsyncParsableCommand {
         }
         let directory = Self.directory(join)
         guard FileManager.default.fileExists(atPath: directory.path) else {
-            throw CLIError("no class found at \(join): the trainer must start it with --class")
+            throw RunError("no class found at \(join): the trainer must start it with --class")
         }
         guard !directory.isTaken(name) else {
-            throw CLIError(
+            throw RunError(
                 "the name \(name) is already used in this class: choose another with --as"
             )
         }

@@ -4,6 +4,7 @@ import EmbeddedFiles
 import FoundationEssentials
 import Lessons
 import POSIX
+import Procedures
 
 /// A set of lessons, either built in or loaded from a file or directory.
 struct LessonLibrary {
@@ -36,7 +37,7 @@ struct LessonLibrary {
                 self.init([lesson])
                 return
             }
-            throw CLIError(
+            throw RunError(
                 "no such lesson, file or directory: \(path). Run `skep learn` to list the lessons."
             )
         }
@@ -46,7 +47,7 @@ struct LessonLibrary {
             files = names.filter { $0.hasSuffix(".yml") || $0.hasSuffix(".yaml") }
                 .map { path + "/" + $0 }
             if files.isEmpty {
-                throw CLIError("no lessons found in \(path): lesson files must end in .yml")
+                throw RunError("no lessons found in \(path): lesson files must end in .yml")
             }
         }
         var lessons: [Lesson] = []
@@ -57,7 +58,7 @@ struct LessonLibrary {
             problems += wrong
         }
         guard problems.isEmpty else {
-            throw CLIError(problems.map(\.description).joined(separator: "\n"))
+            throw RunError(problems.map(\.description).joined(separator: "\n"))
         }
         self.init(lessons)
     }
@@ -112,7 +113,7 @@ struct LessonLibrary {
 
     private static func contents(of path: String) throws(UnreadableLessonFile) -> String {
         do {
-            let bytes = try InputFile.read(StackFiles.expanded(path), limit: InputFile.textLimit)
+            let bytes = try InputFile.read(path.expandingHome, limit: InputFile.textLimit)
             return try TextFile.text(of: bytes)
         } catch let error as InputFile.ReadError {
             throw UnreadableLessonFile(reason: error.description)

@@ -6,6 +6,7 @@ import ConsoleLoop
 import FoundationEssentials
 import Hosting
 import Lessons
+import Procedures
 import Stacks
 import SwarmModel
 
@@ -125,7 +126,7 @@ final class LessonStage: Sendable {
     func run(_ lines: [LessonLine]) async throws {
         for line in lines {
             guard let (text, problem) = await problem(with: line) else { continue }
-            throw CLIError("\(text): \(problem)")
+            throw RunError("\(text): \(problem)")
         }
     }
 

@@ -1,8 +1,9 @@
-import Operations
 import Basics
 import ClusterSession
 import DockerCommands
 import FoundationEssentials
+import Operations
+import Procedures
 import SwarmModel
 import SwarmStore
 
@@ -21,7 +22,7 @@ struct LessonWriter {
 
     func write(to path: String) throws {
         guard !FileManager.default.fileExists(atPath: path) else {
-            throw CLIError(
+            throw RunError(
                 "\(path) already exists: choose another name with :lesson from here OTHER.yml"
             )
         }

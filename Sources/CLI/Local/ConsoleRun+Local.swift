@@ -5,6 +5,7 @@ import ConsoleLoop
 import Curses
 import EngineServer
 import Hosting
+import Procedures
 
 extension ConsoleRun {
     /// Opens the console on a local cluster, whose replicas are real processes or containers.
@@ -12,7 +13,7 @@ extension ConsoleRun {
         if !options.serving.tlsverify, let address = options.serving.listen,
             case .tcp = try ServeAddress.parse(address)
         {
-            throw CLIError(
+            throw RunError(
                 """
                 any client of \(address) could run programs as your user: use --listen \
                 unix:///PATH or --tlsverify
@@ -47,7 +48,7 @@ extension ConsoleRun {
             await run([start], on: screen)
         } catch {
             screen.close()
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 

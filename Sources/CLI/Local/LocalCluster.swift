@@ -6,6 +6,7 @@ import Hosting
 import Localization
 import Operations
 import PortBalancing
+import Procedures
 import Replicas
 import SwarmModel
 
@@ -44,7 +45,7 @@ struct LocalCluster: Sendable {
     /// Opens the cluster, or creates it with `nodes` nodes, and adopts the replicas that are still
     /// running.
     func open(_ options: ClusterOptions, nodes: Int) async throws -> Opened {
-        do { try directory.requireFree(runtime.fileNames) } catch { throw CLIError(error) }
+        do { try directory.requireFree(runtime.fileNames) } catch { throw RunError(error) }
         let host = try await options.openHost(
             in: directory,
             name: Self.name,
@@ -68,7 +69,7 @@ struct LocalCluster: Sendable {
         } catch {
             await host.close()
             if host.isNew { try? await directory.remove(keepsDirectory: keepsDirectory) {} }
-            throw CLIError(error)
+            throw RunError(error)
         }
         return Opened(host: host, ports: ports, problems: problems)
     }
@@ -76,7 +77,7 @@ struct LocalCluster: Sendable {
     /// Stops and removes only the resources that this cluster created.
     func remove(deletesVolumes: Bool) async throws {
         guard FileManager.default.fileExists(atPath: RuntimeChoice.file(in: directory)) else {
-            throw CLIError(
+            throw RunError(
                 """
                 \(directory.path) was not removed, because it does not contain a `skep local` \
                 cluster
@@ -91,7 +92,7 @@ struct LocalCluster: Sendable {
                     await replicas.leave()
                     let command =
                         "skep local down --state \(QuotedCommand.quoted(directory.path)) --accept data"
-                    throw CLIError(
+                    throw RunError(
                         "the cluster has volumes: \(Amount.list(volumes)). Nothing was removed. To delete their data too, run \(command)"
                     )
                 }
@@ -99,7 +100,7 @@ struct LocalCluster: Sendable {
                 try FileManager.default.removeItem(atPath: RuntimeChoice.file(in: directory))
             }
         } catch {
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 }

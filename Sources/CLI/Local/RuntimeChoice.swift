@@ -3,6 +3,7 @@ import EngineClient
 import FoundationEssentials
 import Hosting
 import LocalReplicas
+import Procedures
 import Replicas
 import SwarmModel
 
@@ -40,12 +41,12 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
             return
         }
         guard let kept = try? JSONDecoder().decode(Self.self, from: data) else {
-            throw CLIError(
+            throw RunError(
                 "cannot read \(Self.file(in: directory)): remove it and specify --runtime again"
             )
         }
         guard (kind ?? kept.kind) == kept.kind, named == nil || kept.kind != .process else {
-            throw CLIError(
+            throw RunError(
                 "the cluster in \(directory.path) uses the \(kept.kind.rawValue) runtime: "
                     + "remove it with `skep local down`, or choose another directory with --state"
             )
@@ -86,7 +87,7 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
         } catch {
             let start = kind == .podman ? "podman system service --time 0" : "dockerd"
             let message = (error as? EngineError)?.message ?? "\(error)"
-            throw CLIError(
+            throw RunError(
                 "\(message)\nStart the engine with `\(start)`, or specify its socket with --engine."
             )
         }
@@ -94,7 +95,7 @@ struct RuntimeChoice: Codable, Hashable, Sendable {
 
     private static func socket(of address: EngineAddress) throws -> String {
         guard case .socket(let path) = address else {
-            throw CLIError(
+            throw RunError(
                 """
                 \(address) is not a local socket, but replicas must run on this machine: use \
                 --engine unix:///PATH

@@ -1,14 +1,8 @@
 import ArgumentParser
-import Basics
-import ClusterSession
 import FoundationEssentials
 import Grammar
-import Localization
 import Operations
-import POSIX
-import Stacks
-import SwarmModel
-import SwarmStore
+import Procedures
 
 /// `skep maintenance`: drains each node in turn, runs a command and reactivates the node.
 struct MaintenanceCommand: ScriptCommand {
@@ -132,9 +126,6 @@ struct MaintenanceCommand: ScriptCommand {
     @OptionGroup var probe: ProbeOptions
     @OptionGroup var change: ChangeOptions
 
-    /// The parallelism as stored in a plan, where 0 means Docker's drain.
-    private var parallelism: UInt64? { drainsPlainly ? 0 : drainOptions.parallel }
-
     private var parts: (names: [String], command: [String]) {
         let names = arguments.prefix { $0 != "--" }
         return (Array(names), Array(arguments.dropFirst(names.count + 1)))
@@ -160,99 +151,24 @@ struct MaintenanceCommand: ScriptCommand {
         }
     }
 
+    var procedure: RunMaintenance {
+        var maintenance = RunMaintenance(forget ? .forget : resume ? .resume : .start(parts.names))
+        maintenance.command = parts.command
+        (maintenance.skipsCommand, maintenance.skipsNode) = (skipsCommand, skipsNode)
+        (maintenance.accepted, maintenance.stoppedInPlace) = (drainOptions.accept, stoppedInPlace)
+        maintenance.parallelism = drainsPlainly ? 0 : drainOptions.parallel
+        maintenance.expectedVersion = expectedVersion
+        maintenance.nodeTimeout = timeLimit?.duration
+        maintenance.steadiness = steadiness?.duration
+        maintenance.skipsDiscovery = skipsDiscovery
+        return maintenance
+    }
+
     func run(in console: HostingConsole?) async throws {
         // A console waits for the user's own work instead.
         guard resume || forget || !parts.command.isEmpty || console != nil else {
             throw ValidationError("a command is required: NODE… -- COMMAND")
         }
-        try await change.run(in: console, probing: probe) { session, progress in
-            let nodes = NodeRunner(session: session, progress: progress)
-            try await drainOptions.checkNames(in: session)
-            try await session.snapshot().requireAccess(to: ["config"])
-            if change.isDryRun {
-                let snapshot = await session.snapshot()
-                let record = MaintenanceRecord(in: snapshot.store)
-                try MaintenanceRunner.requireInterrupted(record, in: snapshot)
-                return try await MaintenanceRunner.check(
-                    try await begin(nodes, besides: record?.plan),
-                    nodes,
-                    isDryRun: true
-                )
-            }
-            let runner = try await MaintenanceRunner(locking: nodes)
-            let left = runner.interrupted
-            if forget {
-                try await session.discardMaintenance()
-                runner.file.remove()
-                progress.note(
-                    left.map { "discarded the interrupted maintenance: \($0.remainder)" }
-                        ?? "no interrupted maintenance found"
-                )
-                return .done
-            }
-            var plan = try await resume ? resumed(runner, nodes) : begin(nodes, besides: left)
-            if let expectedVersion { plan.drainOptions.expectedVersion = "\(expectedVersion)" }
-            if let timeLimit { plan.drainOptions.nodeTimeout = timeLimit.duration }
-            if let steadiness { plan.drainOptions.steadiness = steadiness.duration }
-            if skipsDiscovery { plan.drainOptions.skipsDiscovery = true }
-            return try await runner.run(plan)
-        }
-    }
-
-    /// The full names of the services in `--stop-in-place`.
-    private func stoppedServices(_ nodes: NodeRunner) async throws -> [String] {
-        let store = await nodes.session.snapshot().store
-        let known = ServiceSelection(in: store, nodes.progress)
-        return try stoppedInPlace.map {
-            try known.one($0).name
-        }
-    }
-
-    private func resumed(_ runner: MaintenanceRunner, _ nodes: NodeRunner) async throws
-        -> MaintenancePlan
-    {
-        var plan = try await runner.interruptedPlan(command: parts.command)
-        if skipsNode { plan.skipNode() } else { plan.resume(isCommandDone: skipsCommand) }
-        // Merge in options such as `--accept`, which the error from the previous attempt may have
-        // suggested.
-        plan.drainOptions.accepted += drainOptions.accept.map(\.description)
-        plan.drainOptions.stoppedInPlace =
-            (plan.drainOptions.stoppedInPlace ?? []) + (try await stoppedServices(nodes))
-        if let parallelism { plan.drainOptions.parallelism = parallelism }
-        return plan
-    }
-
-    private func begin(
-        _ nodes: NodeRunner,
-        besides left: MaintenancePlan?
-    ) async throws -> MaintenancePlan {
-        if let left, left.hasStarted {
-            throw CLIError(
-                "a maintenance of this cluster was interrupted: \(left.remainder). Use "
-                    + "--resume to continue it or --forget to discard it."
-            )
-        }
-        let (names, command) = parts
-        var found: [Node] = []
-        for name in names {
-            let node = try await nodes.node(called: name)
-            guard !found.contains(where: { $0.id == node.id }) else {
-                throw CLIError("\(node.displayName) is listed more than once")
-            }
-            found.append(node)
-        }
-        let snapshot = await nodes.session.snapshot()
-        return MaintenancePlan(
-            nodes: found,
-            command: command,
-            drainOptions: .init(
-                parallelism: parallelism ?? 1,
-                accepted: drainOptions.accept.map(\.description),
-                stoppedInPlace: try await stoppedServices(nodes)
-            ),
-            alreadyDegraded: Maintenance.unhealthyServices(in: snapshot).map(\.id.description),
-            cluster: snapshot.store.cluster.id.description,
-            at: .now
-        )
+        try await change.run(procedure, in: console, probing: probe)
     }
 }

@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import Operations
 import POSIX
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore

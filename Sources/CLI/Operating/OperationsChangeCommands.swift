@@ -1,7 +1,6 @@
 import ArgumentParser
-import ClusterSession
 import Grammar
-import Operations
+import Procedures
 
 struct OperationsResumeCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
@@ -29,10 +28,14 @@ struct OperationsResumeCommand: ScriptCommand {
 
     func validate() throws { try gates.checkURLs() }
 
+    var procedure: ResumeOperation {
+        var resume = ResumeOperation(operation.name)
+        (resume.gates, resume.command) = (gates.gates, command)
+        return resume
+    }
+
     func run(in console: HostingConsole?) async throws {
-        try await operation.run("resume", in: console) {
-            try await $0.resume(gates: gates.gates, command: command)
-        }
+        try await operation.change.run(procedure, in: console, accepting: operation.risks.accept)
     }
 }
 
@@ -54,11 +57,12 @@ struct OperationsCancelCommand: ScriptCommand {
     @OptionGroup var registryAuth: RegistryAuthOption
 
     func run(in console: HostingConsole?) async throws {
-        try await operation.run("cancel", in: console) { claim in
-            var claim = claim
-            claim.runner.wait.sendsRegistryAuth = registryAuth.isSet
-            return try await claim.cancel()
-        }
+        try await operation.change.run(
+            CancelOperation(operation.name),
+            in: console,
+            accepting: operation.risks.accept,
+            sendsLogin: registryAuth.isSet
+        )
     }
 }
 
@@ -70,44 +74,4 @@ struct OperationSelection: ParsableArguments {
     @OptionGroup var change: ChangeOptions
 
     @OptionGroup var risks: AcceptOption
-
-    /// Finds the operation, and passes it to `body`.
-    func run(
-        _ verb: String,
-        in console: HostingConsole?,
-        _ body: @escaping @Sendable (ClaimRunner) async throws -> SkepExitCode
-    ) async throws {
-        var script = change.script(in: console)
-        if Claim.Kind(ofOperation: name) == .volumeMove {
-            script.shutdownTime = VolumeRunner.abortTime
-        }
-        try await script.run { [progress = script.progress] session in
-            if !change.isDryRun { try await session.writeGate.check() }
-            let snapshot = await session.snapshot()
-            let claims = Claim.all(in: snapshot.store, now: snapshot.now)
-            guard let claim = claims.first(where: { $0.isNamed(name) }) else {
-                try snapshot.requireAccess(to: ["config"])
-                let names = claims.map(\.name).joined(separator: ", ")
-                throw CLIError(
-                    noSuch: "operation",
-                    name,
-                    advice: claims.isEmpty
-                        ? "The swarm has no unfinished operations."
-                        : "The operations are \(names)."
-                )
-            }
-            if change.isDryRun {
-                progress.note("would \(verb) \(claim.description): \(claim.progress)")
-            }
-            let runner = ChangeRunner(
-                wait: change.wait(in: session, progress),
-                output: change.output,
-                accepted: risks.accept,
-                isDryRun: change.isDryRun
-            )
-            return try await body(
-                ClaimRunner(claim: claim, snapshot: snapshot, options: change, runner: runner)
-            )
-        }
-    }
 }

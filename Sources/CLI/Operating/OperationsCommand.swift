@@ -4,8 +4,8 @@ import ClusterSession
 import Grammar
 import Localization
 import Operations
+import Procedures
 import SwarmModel
-import SwarmStore
 
 /// `skep operations`: lists, resumes and cancels the unfinished operations of every skep.
 struct OperationsCommand: AsyncParsableCommand {
@@ -134,7 +134,7 @@ struct OperationsWaitCommand: ScriptCommand {
                     .filter { name.map($0.isNamed) ?? true }
                 if let stopped = claims.first(where: { [.interrupted, .paused].contains($0.state) })
                 {
-                    throw CLIError(
+                    throw RunError(
                         "\(stopped.description) needs an operator. \(stopped.remedy)"
                     )
                 }
@@ -153,17 +153,14 @@ struct OperationsWaitCommand: ScriptCommand {
             }
             let snapshot = await session.snapshot()
             let failures = watched.values.compactMap { $0.failure(in: snapshot) }.sorted()
-            guard failures.isEmpty else { throw CLIError(failures.joined(separator: "\n")) }
+            guard failures.isEmpty else { throw RunError(failures.joined(separator: "\n")) }
             let services = watched.values.flatMap { $0.services(in: snapshot.store) }
             if services.isEmpty { return .done }
-            let wait = RolloutWait(
-                session: session,
-                progress: progress,
-                endsWhenIdle: timeout == nil
-            )
-            let result = try await wait.wait(forUpdatesOf: services)
-            for line in result.reasons + result.notes { progress.warn(line) }
-            return result.outcome.end
+            var wait = RolloutWait(session: session, progress: progress)
+            wait.endsWhenIdle = timeout == nil
+            return try await progress.finish {
+                Outcome(of: try await wait.wait(forUpdatesOf: services))
+            }
         }
     }
 }

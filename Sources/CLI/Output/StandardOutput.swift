@@ -1,7 +1,8 @@
-import POSIX
 import ArgumentParser
 import FoundationEssentials
 import Glibc
+import POSIX
+import Procedures
 
 /// Replaces Swift's `print` throughout the executable, so that no message skips the escaping.
 func print(_ items: Any..., separator: String = " ", terminator: String = "\n") {
@@ -21,9 +22,9 @@ enum StandardOutput {
     /// - Returns: false if the reader has closed the pipe.
     /// - Throws: a write error, such as a full disk. A closed pipe is not an error.
     @discardableResult
-    static func write(_ text: TerminalText) throws(CLIError) -> Bool {
+    static func write(_ text: TerminalText) throws(RunError) -> Bool {
         let error = send(text)
-        if let failure = CLIError(writing: error) { throw failure }
+        if let failure = RunError(writing: error) { throw failure }
         return error == 0
     }
 
@@ -36,13 +37,13 @@ enum StandardOutput {
     }
 
     /// Writes an archive, which cannot be escaped and must therefore never reach a terminal.
-    static func write(archive bytes: [UInt8]) throws(CLIError) {
+    static func write(archive bytes: [UInt8]) throws(RunError) {
         guard isatty(STDOUT_FILENO) == 0 else {
-            throw CLIError("cannot write an archive to a terminal: redirect the output")
+            throw RunError("cannot write an archive to a terminal: redirect the output")
         }
         let error = send(bytes, to: STDOUT_FILENO)
         guard error == 0 else {
-            throw CLIError("cannot write the archive: \(String(cString: strerror(error)))")
+            throw RunError("cannot write the archive: \(String(cString: strerror(error)))")
         }
     }
 
@@ -85,7 +86,7 @@ enum StandardOutput {
     static var currentDirectory: String { FileManager.default.currentDirectoryPath }
 }
 
-extension CLIError {
+extension RunError {
     /// Creates a failure for a write error, such as a full disk.
     ///
     /// Returns `nil` for 0 and `EPIPE`.

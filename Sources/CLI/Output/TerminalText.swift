@@ -1,4 +1,5 @@
 import Basics
+import Procedures
 import Reports
 
 /// Text for stdout or stderr, in which the only control sequences are skep's own.
@@ -32,9 +33,9 @@ struct TerminalText: ExpressibleByStringLiteral {
 
     init(stringLiteral value: String) { self.init(value) }
 
-    init(_ text: SafeText, color: ANSIColors.Color? = nil) {
+    init(_ text: SafeText, color: CommandReport.Color? = nil) {
         let plain = Self.withoutRunnerCommands(text.string)
-        string = color.map { "\u{1B}[\($0.rawValue)m\(plain)\u{1B}[0m" } ?? plain
+        string = color.map { "\u{1B}[\($0.ansiCode)m\(plain)\u{1B}[0m" } ?? plain
     }
 
     init(_ log: PrintedLog) { string = log.string }

@@ -6,6 +6,7 @@ import Console
 import FoundationEssentials
 import Glibc
 import Hosting
+import Procedures
 import Recording
 import SwarmModel
 import Theming
@@ -121,7 +122,7 @@ struct ReplayCommand: AsyncParsableCommand {
             options.view.readOnly.isSet = true
             try await ConsoleRun(options: options).open(sessions, notes: flaws)
         } catch {
-            throw error is ExitCode ? error : CLIError(error)
+            throw error is ExitCode ? error : RunError(error)
         }
     }
 
@@ -134,7 +135,7 @@ struct ReplayCommand: AsyncParsableCommand {
                 ObjectJSON(snapshot).text(of: reference)
             }
         } catch let failure as RecordingError {
-            throw CLIError("\(path): \(failure)")
+            throw RunError("\(path): \(failure)")
         }
     }
 
@@ -153,7 +154,7 @@ struct ReplayCommand: AsyncParsableCommand {
         do {
             return try RecordingIndex(FileBytes(path: file))
         } catch let failure as RecordingError {
-            throw CLIError("\(file): \(failure)")
+            throw RunError("\(file): \(failure)")
         }
     }
 
@@ -177,7 +178,7 @@ struct ReplayCommand: AsyncParsableCommand {
         guard let cast else { return }
         // Never overwrite a file, since a typo could name the recording itself.
         guard !FileManager.default.fileExists(atPath: cast) else {
-            throw CLIError("\(cast): File exists")
+            throw RunError("\(cast): File exists")
         }
         let index = try readIndex()
         let drawing = RecordingDrawing(
@@ -195,7 +196,7 @@ struct ReplayCommand: AsyncParsableCommand {
         )
         let error = SystemEnvironment.create(cast, text, mode: 0o600)
         guard error == 0 else {
-            throw CLIError("cannot write \(cast): \(String(cString: strerror(error)))")
+            throw RunError("cannot write \(cast): \(String(cString: strerror(error)))")
         }
         try reportDamage(of: index)
     }

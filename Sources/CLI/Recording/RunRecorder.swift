@@ -6,6 +6,7 @@ import ConsoleLoop
 import FoundationEssentials
 import Glibc
 import POSIX
+import Procedures
 import Recording
 import Synchronization
 import Theming
@@ -40,7 +41,7 @@ final class RunRecorder: ConsoleWatcher {
                 return try BackgroundWriter(path: path, scribe: encoder)
             }
         } catch {
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 

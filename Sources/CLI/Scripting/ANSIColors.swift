@@ -1,15 +1,26 @@
 import Basics
 import FoundationEssentials
 import Glibc
+import Procedures
 
 /// Colors non-interactive output with the 16 ANSI colors, which work with any terminal theme.
 struct ANSIColors {
-    enum Color: String { case good = "32", warning = "33", bad = "31", accent = "36", dim = "2" }
-
     let isColored: Bool
 
-    func paint(_ text: SafeText, _ color: Color?) -> TerminalText {
+    func paint(_ text: SafeText, _ color: CommandReport.Color?) -> TerminalText {
         TerminalText(text, color: isColored && !text.isEmpty ? color : nil)
+    }
+}
+
+extension CommandReport.Color {
+    var ansiCode: Int {
+        switch self {
+        case .good: 32
+        case .warning: 33
+        case .bad: 31
+        case .accent: 36
+        case .dim: 2
+        }
     }
 }
 

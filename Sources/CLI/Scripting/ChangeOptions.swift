@@ -1,6 +1,8 @@
 import ArgumentParser
-import ClusterSession
 import Grammar
+import Operations
+import Procedures
+import Recording
 
 // The options that every command that changes a cluster spells the same way.
 
@@ -9,7 +11,21 @@ struct DryRunOption: ParsableArguments {
     var isSet = false
 }
 
-struct DetachOption: ParsableArguments {
+protocol WaitingOption: ParsableArguments, Sendable {
+    var detach: Bool { get }
+    var wait: Bool { get }
+}
+
+extension RolloutWait {
+    func following(_ option: some WaitingOption) -> RolloutWait {
+        var wait = self
+        wait.isDetached = option.detach
+        if option.wait { wait.canaryStop = .never }
+        return wait
+    }
+}
+
+struct DetachOption: WaitingOption {
     @Flag(name: .shortAndLong, help: "Exit at once, instead of waiting for the result.")
     var detach = false
 
@@ -28,9 +44,9 @@ struct DetachOption: ParsableArguments {
 }
 
 /// The same flags for a command that skep carries out itself, and that always waits.
-struct StayOption: ParsableArguments {
-    @Flag(name: .shortAndLong, help: .hidden) private var detach = false
-    @Flag(help: .hidden) private var wait = false
+struct StayOption: WaitingOption {
+    @Flag(name: .shortAndLong, help: .hidden) var detach = false
+    @Flag(help: .hidden) var wait = false
 
     func validate() throws {
         if detach { throw ValidationError("skep must stay for this command, so remove --detach") }
@@ -40,7 +56,7 @@ struct StayOption: ParsableArguments {
 typealias ChangeOptions = NodeOptions<StayOption>
 
 /// The options of a command that changes nodes or their disks.
-struct NodeOptions<Waiting: ParsableArguments & Sendable>: ParsableArguments {
+struct NodeOptions<Waiting: WaitingOption>: ParsableArguments {
     @OptionGroup var waiting: Waiting
 
     @OptionGroup private var dryRun: DryRunOption
@@ -53,10 +69,6 @@ struct NodeOptions<Waiting: ParsableArguments & Sendable>: ParsableArguments {
 
     var isDryRun: Bool { dryRun.isSet }
 
-    func wait(in session: any ClusterSession, _ progress: ProgressLine) -> RolloutWait {
-        RolloutWait(session: session, progress: progress, endsWhenIdle: timeout == nil)
-    }
-
     func script(in console: HostingConsole?) -> ScriptRun {
         ScriptRun(
             target: target,
@@ -68,16 +80,26 @@ struct NodeOptions<Waiting: ParsableArguments & Sendable>: ParsableArguments {
     }
 
     func run(
+        _ procedure: some Procedure,
         in console: HostingConsole?,
         probing probe: ProbeOptions? = nil,
-        _ work: @escaping @Sendable (any ClusterSession, ProgressLine) async throws -> SkepExitCode
+        accepting accepted: [RiskAcceptance] = [],
+        sendsLogin: Bool = false
     ) async throws {
-        let script = script(in: console)
+        var script = script(in: console)
+        script.shutdownTime = procedure.shutdownTime
         try await script.run { [progress = script.progress] session in
-            guard let probe else { return try await work(session, progress) }
-            return try await probe.run(in: session, progress) { _ in
-                try await work(session, progress)
+            var context = RunContext(
+                RolloutWait(session: session, progress: progress).following(waiting)
+            )
+            (context.accepted, context.isDryRun) = (accepted, isDryRun)
+            context.wait.endsWhenIdle = timeout == nil
+            context.wait.sendsRegistryAuth = sendsLogin
+            func finish(_: ProbeRun?) async throws -> SkepExitCode {
+                try await progress.finish { try await context.run(procedure) }
             }
+            guard let probe else { return try await finish(nil) }
+            return try await probe.run(in: session, progress, finish)
         }
     }
 }
@@ -94,21 +116,17 @@ struct UpdateOptions: ParsableArguments {
     @OptionGroup var target: TargetOptions
 
     func run(
+        _ procedure: some Procedure,
         in console: HostingConsole?,
         probing probe: ProbeOptions? = nil,
-        _ work: @escaping @Sendable (ChangeRunner, ClusterSnapshot) async throws -> SkepExitCode
+        sendsLogin: Bool = false
     ) async throws {
         try detaching.reject(with: ["--probe": probe?.url != nil])
-        try await waiting.run(on: target, ProgressLine(output, in: console), probe) {
-            session,
-            rollout in
-            let change = ChangeRunner(
-                wait: rollout.following(detaching),
-                output: output,
-                accepted: risks.accept,
-                isDryRun: dryRun.isSet
-            )
-            return try await work(change, await session.snapshot())
+        try await waiting.run(on: target, ProgressLine(output, in: console), probe) { wait in
+            var context = RunContext(wait.following(detaching))
+            (context.accepted, context.isDryRun) = (risks.accept, dryRun.isSet)
+            context.wait.sendsRegistryAuth = sendsLogin
+            return try await context.run(procedure)
         }
     }
 }

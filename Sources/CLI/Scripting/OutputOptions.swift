@@ -1,6 +1,7 @@
 import ArgumentParser
 import DockerCommands
 import GoTemplate
+import Procedures
 
 /// The output options of non-interactive commands.
 struct OutputOptions: ParsableArguments {

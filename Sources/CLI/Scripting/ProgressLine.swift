@@ -1,17 +1,18 @@
 import Basics
 import Cells
+import Procedures
+import Reports
 import Synchronization
 
 /// Prints messages and progress to stderr.
 ///
 /// On a terminal, the last line is redrawn in place. Otherwise each change gets its own line.
-final class ProgressLine: Sendable {
+final class ProgressLine: FrontEnd {
     private struct State {
         /// The latest progress text.
         var status = SafeText()
         var isDrawn = false
-        /// Receives the lines instead of stderr.
-        var destination: (@Sendable (SafeText) -> Void)?
+        var outcome: Outcome?
         /// The permanent lines, for a command that has no report of its own.
         var messages: [SafeText] = []
         var hasReport = false
@@ -25,7 +26,6 @@ final class ProgressLine: Sendable {
     private let isQuiet: Bool
     private let terminal: OutputTerminal
     private let state = Mutex(State())
-    /// The console that shows the output, or `nil` in a shell.
     let console: HostingConsole?
 
     init(_ output: OutputOptions? = nil, isQuiet: Bool = false, in console: HostingConsole? = nil) {
@@ -39,9 +39,9 @@ final class ProgressLine: Sendable {
 
     /// Writes a command's result, and returns false if the reader has closed the pipe.
     @discardableResult
-    func write(_ text: TerminalText) throws(CLIError) -> Bool {
+    func write(_ text: TerminalText) throws(RunError) -> Bool {
         guard let console else { return try StandardOutput.write(text) }
-        console.print(text.string)
+        console.note(text.string)
         return true
     }
 
@@ -49,14 +49,50 @@ final class ProgressLine: Sendable {
     func writeError(_ message: String) {
         let text = TerminalText(quoting: message + "\n")
         guard let console else { return StandardOutput.writeError(text) }
-        console.print(text.string, isWarning: true)
+        console.warn(text.string)
     }
 
-    /// Creates a destination that prints nothing, for work that runs in the console.
-    static func forwarding(to destination: @escaping @Sendable (SafeText) -> Void) -> ProgressLine {
-        let progress = ProgressLine()
-        progress.state.withLock { $0.destination = destination }
-        return progress
+    func print(_ report: CommandReport) throws { try output?.print(report, after: self) }
+
+    func write(archive: [UInt8]) throws { try StandardOutput.write(archive: archive) }
+
+    /// The outcome that ``finish(_:)`` has printed.
+    var outcome: Outcome? { state.withLock { $0.outcome } }
+
+    /// Runs a procedure's work, and prints how it has ended.
+    ///
+    /// A mistyped name is a usage error, and has no outcome.
+    func finish(_ work: () async throws -> Outcome) async throws -> SkepExitCode {
+        var outcome: Outcome
+        do { outcome = try await work() } catch {
+            if error.isMistypedName || error is WaitTimeout { throw error }
+            outcome = Outcome(error)
+        }
+        if Task.isCancelled { outcome.error = nil }
+        state.withLock { [outcome] in $0.outcome = outcome }
+        try print(outcome)
+        if let error = outcome.error {
+            remember(error)
+            end()
+            writeError(console == nil ? "Error: \(error)" : error)
+        }
+        return outcome.code
+    }
+
+    var canAsk: Bool { console != nil || OutputTerminal.standardInput.isTerminal }
+
+    func response(to question: String, flag: String) async throws -> String {
+        if let console { return try await console.response(to: question, flag: flag) }
+        guard canAsk else {
+            throw RunError(
+                "cannot prompt for confirmation because stdin is not a terminal: use \(flag)"
+            )
+        }
+        try StandardOutput.write(TerminalText(SafeText(sanitizing: question)) + " ")
+        let line = readLine() ?? ""
+        // Ctrl-C does not interrupt the read.
+        try Task.checkCancellation()
+        return line
     }
 
     /// The permanent lines so far, or `nil` once the command has printed a report.
@@ -66,16 +102,15 @@ final class ProgressLine: Sendable {
 
     var last: SafeText { state.withLock { $0.status } }
 
-    /// Updates the progress text, and the completed `fraction` that a console draws as a bar.
-    func show(_ text: String, fraction: Double? = nil) {
+    func show(_ text: String, fraction: Double?) {
         state.withLock { state in
             let text = SafeText(sanitizing: text)
             guard text != state.status else { return }
             state.status = text
             if isQuiet { return }
             if let console {
-                console.show(text, fraction: fraction)
-            } else if terminal.isCapable, state.destination == nil {
+                console.show(text.string, fraction: fraction)
+            } else if terminal.isCapable {
                 draw(&state)
             } else {
                 write(text, &state)
@@ -83,11 +118,8 @@ final class ProgressLine: Sendable {
         }
     }
 
-    /// Shows `text` on a terminal, and otherwise prints the `changes` since the last call.
     func show(_ text: String, changes: [String]) {
-        if console != nil || terminal.isCapable, state.withLock({ $0.destination == nil }) {
-            return show(text)
-        }
+        if console != nil || terminal.isCapable { return show(text) }
         state.withLock { state in
             state.status = SafeText(sanitizing: text)
             if isQuiet { return }
@@ -95,7 +127,6 @@ final class ProgressLine: Sendable {
         }
     }
 
-    /// Prints a permanent line, unless in quiet mode.
     func note(_ text: String) {
         remember(text)
         if isQuiet { return }
@@ -107,7 +138,6 @@ final class ProgressLine: Sendable {
         }
     }
 
-    /// Prints a permanent line, even in quiet mode.
     func warn(_ text: String) {
         remember(text)
         state.withLock { state in
@@ -116,12 +146,10 @@ final class ProgressLine: Sendable {
         }
     }
 
-    /// Prints a warning that both a preview and the change itself can report.
     func warnOnce(_ text: String) {
         if state.withLock({ $0.singleWarnings.insert(text).inserted }) { warn(text) }
     }
 
-    /// Clears the progress line.
     func end() { state.withLock { clear(&$0) } }
 
     private func remember(_ text: String) {
@@ -147,11 +175,14 @@ final class ProgressLine: Sendable {
 
     private func write(_ line: SafeText, _ state: inout State, isWarning: Bool = false) {
         if let console {
-            console.print(line.string, isWarning: isWarning)
-        } else if let destination = state.destination {
-            destination(line)
+            console.write(line.string, isWarning: isWarning)
         } else {
             StandardOutput.writeError(TerminalText(line) + "\n")
         }
     }
+}
+
+extension Error {
+    /// Whether an argument names no object, which a console shows as a hint at its prompt.
+    var isMistypedName: Bool { self is PromptError || (self as? RunError)?.isUnknownName == true }
 }

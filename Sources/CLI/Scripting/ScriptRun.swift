@@ -1,10 +1,10 @@
-import Operations
-import ArgumentParser
 import Basics
 import ClusterSession
 import EngineClient
 import Glibc
 import Grammar
+import Operations
+import Procedures
 
 /// Runs a non-interactive command: opens the cluster, performs the work and closes the cluster.
 ///
@@ -26,8 +26,7 @@ struct ScriptRun {
     var needsState = true
     /// Whether the work reports a locked engine itself, which otherwise fails the command.
     var reportsLock = false
-    /// The time that canceled work gets to clean up and close the cluster.
-    var shutdownTime = Duration.seconds(5)
+    var shutdownTime = Duration.usualShutdown
 
     /// A session that the command has already opened, which saves a second login.
     var opened: (any ClusterSession)?
@@ -35,7 +34,7 @@ struct ScriptRun {
     /// Whether `--format` prints the outcome if the work has printed no report.
     var reportsOutcome = false
 
-    private enum Outcome {
+    private enum End {
         case ended(SkepExitCode)
         case interrupted
         case timedOut(TimeLimit)
@@ -55,7 +54,7 @@ struct ScriptRun {
         if Termination.isRequested { return try SkepExitCode.interrupted.finish() }
         if handlesSignals { Termination.intercept() }
         defer { if handlesSignals, !Termination.isRequested { Termination.release() } }
-        let outcome = try await withThrowingTaskGroup(of: Outcome?.self) { group in
+        let outcome = try await withThrowingTaskGroup(of: End?.self) { group in
             group.addTask {
                 try await CredentialMask.$isRevealed.withValue(
                     progress.output?.showCredentials == true
@@ -84,9 +83,20 @@ struct ScriptRun {
         if reportsOutcome, let output = progress.output, output.format != "table",
             let messages = progress.unreported
         {
-            try output.print(code.report(messages), after: progress)
+            var outcome = progress.outcome ?? Outcome(code)
+            outcome.code = code
+            try output.print(outcome.result(with: messages), after: progress)
         }
         try code.finish()
+    }
+
+    /// Runs a procedure that has no options for its wait.
+    func perform(_ procedure: some Procedure, isDryRun: Bool = false) async throws {
+        try await run { session in
+            var context = RunContext(RolloutWait(session: session, progress: progress))
+            context.isDryRun = isDryRun
+            return try await progress.finish { try await context.run(procedure) }
+        }
     }
 
     private func open(
@@ -123,7 +133,7 @@ struct ScriptRun {
         }
     }
 
-    private static func end(of outcome: Outcome) -> SkepExitCode {
+    private static func end(of outcome: End) -> SkepExitCode {
         switch outcome {
         case .ended(let end): end
         case .interrupted: .interrupted
@@ -134,7 +144,7 @@ struct ScriptRun {
     /// Prints why the work is stopping.
     ///
     /// The cluster continues to apply the changes already sent.
-    private func end(_ outcome: Outcome) {
+    private func end(_ outcome: End) {
         let message: String
         switch outcome {
         case .ended: return

@@ -2,6 +2,7 @@ import ArgumentParser
 import ClusterSession
 import EngineClient
 import Hosting
+import Procedures
 
 /// The options that select the cluster of a non-interactive command.
 ///
@@ -54,7 +55,7 @@ struct TargetOptions: ParsableArguments {
     /// - Throws: an error if an option is set, which a console would have to ignore.
     func requireNone() throws {
         guard (host ?? context ?? cluster.statePath) != nil || readOnly.isSet else { return }
-        throw CLIError(
+        throw RunError(
             "a command in the console applies to its tab's cluster. Remove --host, --context, --state and --read-only."
         )
     }
@@ -79,7 +80,7 @@ struct TargetOptions: ParsableArguments {
     private func openDirectory() async throws -> any ClusterSession {
         let directory = try cluster.stateDirectory(below: nil)
         guard directory.holdsCluster else {
-            throw CLIError(
+            throw RunError(
                 """
                 no cluster found in \(directory.path): create one with `skep serve --state \
                 \(directory.path)`

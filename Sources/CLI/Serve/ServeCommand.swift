@@ -3,9 +3,10 @@ import Basics
 import ClusterSession
 import Curses
 import DockerCommands
-import ServerAPI
 import EngineServer
 import Hosting
+import Procedures
+import ServerAPI
 import SwarmStore
 
 /// `skep serve`: serves a simulated cluster to the docker CLI and other clients, without the
@@ -89,7 +90,7 @@ struct ServeCommand: AsyncParsableCommand {
             await served.stop()
         } catch {
             await session.close()
-            throw error is ExitCode ? error : CLIError(error)
+            throw error is ExitCode ? error : RunError(error)
         }
         await session.close()
     }
@@ -125,7 +126,7 @@ struct Serving {
         let roster = MachineDirectory(session: session, fresh: fresh)
         let machines = await roster.names()
         if let node = options.node, !machines.contains(node) {
-            throw CLIError(UnknownMachine(name: node, known: machines))
+            throw RunError(UnknownMachine(name: node, known: machines))
         }
         let machine = options.node ?? (fresh.isEmpty ? nil : fresh.first)
         var listeners = addresses.map { EngineServer.Listener($0, machine: machine) }
@@ -158,7 +159,7 @@ struct Serving {
                 isSecured: options.tls != nil
             )
         } catch {
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 

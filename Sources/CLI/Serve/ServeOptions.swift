@@ -1,6 +1,7 @@
 import ArgumentParser
 import EngineServer
 import FoundationEssentials
+import Procedures
 
 /// Options for the addresses, node and TLS settings of the Engine API server.
 ///
@@ -90,7 +91,7 @@ enum ServeAddress {
             }
             return try ListenAddress(text, isSecured: isSecured)
         } catch {
-            throw CLIError(error)
+            throw RunError(error)
         }
     }
 }

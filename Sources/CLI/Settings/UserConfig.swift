@@ -1,5 +1,8 @@
+import ClusterSession
 import ConfigFile
 import FoundationEssentials
+import NodeAccess
+import NodeCalls
 import POSIX
 import Theming
 
@@ -16,6 +19,16 @@ struct UserConfig {
             return UserConfig(configuration: UserConfiguration(), problems: [])
         }
         return read(path)
+    }
+
+    @Sendable static func engines(of session: any ClusterSession) -> NodeEngines {
+        NodeEngines(session: session, version: Skep.version) {
+            let settings = load().configuration.settings(for: $0)
+            return AccessSettings(
+                nodes: settings.nodes,
+                isManagerOnly: settings.isManagerOnly == true
+            )
+        }
     }
 
     /// Reads and parses the configuration file at `path`.

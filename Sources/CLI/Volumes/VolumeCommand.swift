@@ -1,10 +1,7 @@
 import ArgumentParser
-import ClusterSession
 import FoundationEssentials
 import Grammar
-import NodeAccess
-import Operations
-import SwarmModel
+import Procedures
 
 struct VolumeCommand: AsyncParsableCommand {
     static let configuration = CommandConfiguration(
@@ -74,29 +71,19 @@ struct VolumeMoveCommand: ScriptCommand {
     @OptionGroup var risks: AcceptOption
     @OptionGroup var change: ChangeOptions
 
-    private var isConfirmed: Bool { change.yes.isSet || force }
-
-    var asksFirst: Bool { !abort && !isConfirmed }
-
     func validate() throws {
         guard abort ? to == nil && from == nil && !change.isDryRun : to != nil else {
             throw ValidationError("specify either --to NODE, or --abort without other options")
         }
     }
 
+    var procedure: MoveVolume {
+        var move = MoveVolume(volume, from: from, to: to)
+        (move.ignoresBinds, move.isConfirmed) = (ignoresBinds, change.yes.isSet || force)
+        return move
+    }
+
     func run(in console: HostingConsole?) async throws {
-        try await change.run(onVolume: volume, accepting: risks.accept, in: console) { runner in
-            guard let to else { return try await runner.abort() }
-            var source: Node?
-            if let from { source = try await runner.nodes.node(called: from) }
-            let plan = try VolumeMovePlan(
-                volume: volume,
-                to: try await runner.nodes.node(called: to),
-                from: source,
-                ignoresBinds: ignoresBinds,
-                in: await runner.nodes.session.snapshot().store
-            )
-            return try await runner.move(plan, isDryRun: change.isDryRun, asks: !isConfirmed)
-        }
+        try await change.run(procedure, in: console, accepting: risks.accept)
     }
 }

@@ -1,5 +1,6 @@
 import Basics
 import POSIX
+import Procedures
 import Reports
 import SwarmModel
 

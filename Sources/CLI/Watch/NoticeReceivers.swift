@@ -2,6 +2,7 @@ import Basics
 import DockerCommands
 import EngineClient
 import GoTemplate
+import Procedures
 import SwarmModel
 
 /// The webhook and command that receive the notifications of a watch.
@@ -68,6 +69,6 @@ struct NoticeReceivers: Sendable {
             input: Array((text + "\n").utf8),
             limit: Self.timeout
         ).run()
-        guard status == 0 else { throw CLIError("the command exited with code \(status)") }
+        guard status == 0 else { throw RunError("the command exited with code \(status)") }
     }
 }

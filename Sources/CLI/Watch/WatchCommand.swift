@@ -6,6 +6,7 @@ import EngineClient
 import FoundationEssentials
 import GoTemplate
 import Grammar
+import Procedures
 import SwarmModel
 import SwarmStore
 

@@ -4,6 +4,7 @@ import EngineClient
 import Localization
 import NodeAccess
 import POSIX
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore

@@ -5,7 +5,8 @@ package import Console
 import DockerCommands
 import Localization
 package import NodeCalls
-package import Operations
+import Operations
+package import Procedures
 import Stacks
 package import SwarmModel
 
@@ -36,8 +37,8 @@ package protocol ConsoleEnvironment: Sendable {
         report: @escaping @Sendable ([SafeText]) -> Void
     ) async -> Int32
 
-    /// Runs a skep subcommand on this console's cluster, and returns its exit code.
-    func runSubcommand(_ call: SubcommandCall, on channel: SubcommandChannel) async -> Int32
+    /// Runs a typed subcommand, and returns its exit code.
+    func runSubcommand(_ arguments: [String], in console: HostingConsole) async -> SkepExitCode
 
     /// Returns the files that complete a word. A directory ends with a slash.
     func paths(startingWith word: String) -> [String]
@@ -56,36 +57,8 @@ package protocol ConsoleEnvironment: Sendable {
     /// - Throws: an error if the plan no longer exists.
     func script(of operation: OperationID) throws(EngineError) -> any ForecastScript
 
-    /// Executes the operation's plan and passes each progress line to `report`.
-    ///
-    /// `isStopped` is checked between steps. Canceling the task also stops waiting for the current
-    /// response.
-    func deployStack(
-        _ operation: OperationID,
-        isStopped: @escaping @Sendable () -> Bool,
-        report: @escaping @Sendable (SafeText) -> Void
-    ) async -> OperationOutcome
-
-    /// Runs the undo that a dialog has shown, and waits for its services.
-    func rollBackStack(
-        _ rollback: StackRollback,
-        isStopped: @escaping @Sendable () -> Bool,
-        report: @escaping @Sendable (SafeText) -> Void
-    ) async -> OperationOutcome
-
-    /// Replaces a config or secret in one service after another.
-    func rotate(
-        _ rotation: DataRotation,
-        isStopped: @escaping @Sendable () -> Bool,
-        report: @escaping @Sendable (SafeText) -> Void
-    ) async -> OperationOutcome
-
-    /// Removes a stack, except for its named volumes.
-    func removeStack(
-        _ name: String,
-        isStopped: @Sendable () -> Bool,
-        report: @Sendable (SafeText) -> Void
-    ) async -> OperationOutcome
+    /// Returns the procedure that applies the operation's plan, which it can do only once.
+    func deployment(plannedBy operation: OperationID) -> (any Procedure)?
 
     /// Opens text in the user's editor, which takes over the terminal.
     ///
@@ -130,12 +103,6 @@ package protocol ConsoleEnvironment: Sendable {
     /// Queries the nodes' engines and passes replies to `report` until done or canceled.
     func ask(_ call: NodeCall, report: @escaping @Sendable (NodeReply) -> Void) async
 
-    /// Returns the warnings about the builds that a rollback returns to, or throws if one is gone.
-    func checkBuilds(of specs: [ServiceSpec]) async throws(EngineError) -> [String]
-
-    /// Pulls a new image that the nodes cannot pull by themselves, and returns warnings, or throws.
-    func provideImage(of spec: ServiceSpec, sendsLogin: Bool) async throws(EngineError) -> [String]
-
     /// Opens an address in the user's browser, if a browser is available.
     func browse(_ address: String)
 
@@ -157,17 +124,12 @@ extension ConsoleEnvironment {
         EngineError(status: 501, message: "lessons are only available in skep learn")
     }
 
-    package func runSubcommand(_ call: SubcommandCall, on channel: SubcommandChannel) async -> Int32
-    { 1 }
+    package func runSubcommand(_ arguments: [String], in console: HostingConsole) async
+        -> SkepExitCode
+    { .failed }
     package func paths(startingWith word: String) -> [String] { [] }
     package func options(completing words: [String]) async -> [String] { [] }
     package func lessons() async -> [LessonEntry] { [] }
-
-    package func checkBuilds(of specs: [ServiceSpec]) async throws(EngineError) -> [String] { [] }
-
-    package func provideImage(of spec: ServiceSpec, sendsLogin: Bool) async throws(EngineError)
-        -> [String]
-    { [] }
 
     package func browse(_ address: String) {}
 
@@ -176,4 +138,20 @@ extension ConsoleEnvironment {
     package func ask(_ call: NodeCall, report: @escaping @Sendable (NodeReply) -> Void) async {}
 
     package var machines: [String] { [] }
+}
+
+extension EngineError {
+    package static let expiredPlan = EngineError(
+        status: 409,
+        message: "the plan has expired: run the command again"
+    )
+}
+
+extension ConsoleEnvironment {
+    func deploy(_ operation: OperationID, in console: HostingConsole) async -> Outcome {
+        guard let deployment = deployment(plannedBy: operation) else {
+            return Outcome(EngineError.expiredPlan)
+        }
+        return await console.run(deployment)
+    }
 }

@@ -3,6 +3,7 @@ package import ClusterSession
 import Console
 import DockerCommands
 import Localization
+import Procedures
 import SwarmModel
 import Synchronization
 
@@ -10,7 +11,7 @@ import Synchronization
 struct DockerLineTask {
     let task: Task<Void, Never>
     let responses: AsyncStream<[Int]>.Continuation
-    let hasEnded = StopRequest()
+    let hasEnded = EndFlag()
 
     init(
         _ call: DockerCall,
@@ -22,6 +23,7 @@ struct DockerLineTask {
         let (stream, responses) = AsyncStream.makeStream(of: [Int].self)
         self.responses = responses
         let caller = ConsoleCaller(
+            session: session,
             id: id,
             width: call.width,
             environment: environment,
@@ -45,6 +47,7 @@ package struct UnattendedDocker: Sendable {
 
     package init(session: any ClusterSession, environment: any ConsoleEnvironment) {
         let caller = ConsoleCaller(
+            session: session,
             id: OperationID(number: 0),
             width: 80,
             environment: environment,
@@ -67,6 +70,7 @@ package struct UnattendedDocker: Sendable {
 
 /// Connects docker command lines to the console in which they are typed.
 private struct ConsoleCaller: DockerCaller {
+    let session: any ClusterSession
     let id: OperationID
     let width: Int
     let environment: any ConsoleEnvironment
@@ -144,16 +148,12 @@ private struct ConsoleCaller: DockerCaller {
         }
         // A plan without changes needs no confirmation.
         if !plan.isEmpty { try await agree(to: .deployStack(call, plan)) }
-        return try await output { report in
-            await environment.deployStack(id, isStopped: { Task.isCancelled }, report: report)
-        }
+        return await output { await environment.deploy(id, in: $0) }
     }
 
     func removeStack(_ name: String) async throws(DockerCommandError) -> ShellRun.Outcome {
         try await agree(to: .removeStack(name))
-        return try await output { report in
-            await environment.removeStack(name, isStopped: { Task.isCancelled }, report: report)
-        }
+        return await output { await $0.run(RemoveStacks(previewed: name)) }
     }
 
     private func agree(to question: DockerQuestion) async throws(DockerCommandError) {
@@ -161,17 +161,17 @@ private struct ConsoleCaller: DockerCaller {
     }
 
     /// Runs a multi-step operation and collects its progress lines.
-    private func output(
-        of work: (@escaping @Sendable (SafeText) -> Void) async -> OperationOutcome
-    ) async throws(DockerCommandError) -> ShellRun.Outcome {
-        let lines = Mutex<[String]>([])
-        let end = await work { line in lines.withLock { $0.append(line.string) } }
-        let text = lines.withLock { $0 }.map { $0 + "\n" }.joined()
-        switch end {
+    private func output(of work: (HostingConsole) async -> Outcome) async -> ShellRun.Outcome {
+        let lines = Mutex<[SafeText]>([])
+        let channel = RunChannel { event in lines.withLock { $0 += event.steps } }
+        let end = await work(HostingConsole(session, on: channel))
+        channel.report(.ended(end))
+        let text = lines.withLock { $0 }.map { $0.string + "\n" }.joined()
+        switch end.code {
         case .done: return ShellRun.Outcome(output: text)
-        case .failed(let error), .partlyApplied(let error, _):
-            return ShellRun.Outcome(output: text, errors: error.message + "\n", status: 1)
-        case .stopped: return ShellRun.Outcome(output: text, status: 130)
+        case .interrupted: return ShellRun.Outcome(output: text, status: 130)
+        default:
+            return ShellRun.Outcome(output: text, errors: (end.failure ?? "") + "\n", status: 1)
         }
     }
 

@@ -1,10 +1,11 @@
-import Operations
 import Basics
 import Cells
 import ClusterSession
 import Console
 import Localization
 import NodeCalls
+import Operations
+import Procedures
 import Stacks
 import SwarmModel
 
@@ -115,24 +116,14 @@ struct EffectRunner {
         case .confirmDocker(let id, let agreed): dockerLines[id]?.responses.yield(agreed)
         case .stopDocker(let id): dockerLines.removeValue(forKey: id)?.task.cancel()
 
+        case .run(let procedure, let id):
+            start(id) { [session] in await HostingConsole(session, on: $0).run(procedure.base) }
         case .deployStack(let id):
-            start(id) { [environment] isStopped, report in
-                await environment.deployStack(id, isStopped: isStopped, report: report)
-            }
-        case .rollBackStack(let rollback, let id):
-            start(id) { [environment] isStopped, report in
-                await environment.rollBackStack(rollback, isStopped: isStopped, report: report)
-            }
-        case .removeStack(let name, let id):
-            start(id) { [environment] isStopped, report in
-                await environment.removeStack(name, isStopped: isStopped, report: report)
-            }
-        case .rotateData(let rotation, let id):
-            start(id) { [environment] isStopped, report in
-                await environment.rotate(rotation, isStopped: isStopped, report: report)
+            start(id) { [session, environment] in
+                await environment.deploy(id, in: HostingConsole(session, on: $0))
             }
         case .runSubcommand(let call, let id): start(call, as: id)
-        case .inputToSubcommand(let id, let input): works[id]?.channel?.receive(input)
+        case .inputToSubcommand(let id, let input): works[id]?.channel.receive(input)
         case .listPaths(let word):
             beside(&group) { $0.inbox.post(.paths(word, $0.environment.paths(startingWith: word))) }
         case .listOptions(let words):
@@ -147,36 +138,15 @@ struct EffectRunner {
         case .stopWork(let id, let awaitsStep): works[id]?.stop(awaitsStep: awaitsStep)
 
         case .perform(let command, let id):
-            respond(id, in: &group) { session throws(EngineError) in try await session.send(command)
-            }
-        case .rollBack(let command, let id, let specs):
-            respond(id, in: &group) { [environment] session throws(EngineError) in
-                let warnings = try await environment.checkBuilds(of: specs)
-                var outcome = try await session.send(command)
-                outcome.warnings += warnings
-                return outcome
-            }
-        case .send(let command, let options, let id):
-            respond(id, in: &group) { [environment] session throws(EngineError) in
-                var warnings: [String] = []
-                if options.resolvesImage, !command.isVerbatim, let spec = command.command.spec {
-                    warnings = try await environment.provideImage(
-                        of: spec,
-                        sendsLogin: options.sendsRegistryAuth
-                    )
-                }
-                var outcome = try await session.send(command, options: options)
-                outcome.warnings += warnings
-                return outcome
+            execute(.send(.command(command, RequestOptions(), rollbacks: []), id), in: &group)
+        case .send(let write, let id):
+            respond(id, in: &group) { session throws(EngineError) in
+                try await write.send(to: session)
             }
         case .createFromFile(let kind, let name, let path, let id):
             respond(id, in: &group) { [environment] session throws(EngineError) in
-                let bytes = try environment.read(path).get()
-                return try await session.submit(kind.creation(of: name, data: bytes))
-            }
-        case .changeSpec(let reference, let version, let edit, let id):
-            respond(id, in: &group) { session throws(EngineError) in
-                try await session.changeSpecRecorded(of: reference, version: version, by: edit)
+                let creation = kind.creation(of: name, data: try environment.read(path).get())
+                return try await ConfirmedWrite.creation(creation).send(to: session)
             }
         case .unlock(let key, let id):
             respond(id, in: &group) { session throws(EngineError) in

@@ -1,54 +1,61 @@
-import Basics
-import Console
 import Synchronization
+import Console
+import Procedures
 
-/// A running multi-step operation and its stop request.
-///
-/// The operation checks the request before each step and reports the steps that it skipped. After a
-/// second request it also stops waiting for the pending response, and reports that the cluster may
-/// have applied that step.
+/// A procedure that is running.
 struct RunningOperation {
     let task: Task<Void, Never>
-    let request: StopRequest
-    /// Set for a subcommand, which cleans up when its task is canceled.
-    var channel: SubcommandChannel?
+    let channel: RunChannel
+    let hasEnded: EndFlag
 
     /// Stops after the current step, optionally without waiting for that step's response.
     func stop(awaitsStep: Bool) {
-        request.raise()
-        if !awaitsStep || channel != nil { task.cancel() }
+        channel.receive(.stop)
+        if !awaitsStep { task.cancel() }
     }
 }
 
-/// Tracks whether an operation must stop before its next step, and whether it has ended.
-final class StopRequest: Sendable {
-    private let state = Mutex((isRaised: false, hasEnded: false))
-    var isRaised: Bool { state.withLock { $0.isRaised } }
-    var hasEnded: Bool { state.withLock { $0.hasEnded } }
-    func raise() { state.withLock { $0.isRaised = true } }
-    func end() { state.withLock { $0.hasEnded = true } }
+/// Whether a task has ended, which a `Task` cannot tell.
+final class EndFlag: Sendable {
+    private let state = Atomic(false)
+    var isRaised: Bool { state.load(ordering: .acquiring) }
+    func raise() { state.store(true, ordering: .releasing) }
 }
 
 extension EffectRunner {
-    /// Starts a multi-step operation that can be stopped between steps.
     mutating func start(
         _ id: OperationID,
-        _ body:
-            @escaping @Sendable (
-                @escaping @Sendable () -> Bool, @escaping @Sendable (SafeText) -> Void
-            ) async ->
-            OperationOutcome
+        _ body: @escaping @Sendable (RunChannel) async -> Outcome
     ) {
-        works = works.filter { !$0.value.request.hasEnded }
-        let request = StopRequest()
-        let task = Task { [inbox] in
-            let end = await body(
-                { request.isRaised },
-                { inbox.post(.workProgress(id, [$0], ended: nil)) }
-            )
-            inbox.post(.workProgress(id, [], ended: end))
-            request.end()
+        works = works.filter { !$0.value.hasEnded.isRaised }
+        let channel = RunChannel { [inbox] in inbox.post(.run(id, $0)) }
+        let hasEnded = EndFlag()
+        let task = Task {
+            channel.report(.ended(await body(channel)))
+            hasEnded.raise()
         }
-        works[id] = RunningOperation(task: task, request: request)
+        works[id] = RunningOperation(task: task, channel: channel, hasEnded: hasEnded)
+    }
+
+    /// Starts a subcommand, after the one that it replaces has stopped.
+    mutating func start(_ call: SubcommandCall, as id: OperationID) {
+        let previous = call.replaces.flatMap { works[$0] }
+        previous?.stop(awaitsStep: false)
+        start(id) { [session, environment] channel in
+            await previous?.task.value
+            let console = HostingConsole(
+                session,
+                on: channel,
+                confirming: call.needsConfirmation ? call.arguments : nil
+            )
+            guard let procedure = call.procedure else {
+                let code = await environment.runSubcommand(call.arguments, in: console)
+                return channel.printedOutcome(endingWith: code)
+            }
+            let outcome = await console.run(procedure.base)
+            try? console.print(outcome)
+            outcome.error.map(console.warn)
+            return outcome
+        }
     }
 }

@@ -164,7 +164,7 @@ struct TabSessions {
     }
 
     /// Whether an interrupted operation is still cleaning up.
-    var hasOperations: Bool { tabs.isCleaningUp || stopped.contains { !$0.request.hasEnded } }
+    var hasOperations: Bool { tabs.isCleaningUp || stopped.contains { !$0.hasEnded.isRaised } }
 
     /// Closes all sessions and waits until they are closed.
     mutating func endAll() async {

@@ -34,9 +34,13 @@ package struct SetImageArguments: SharedArguments {
 }
 
 /// An argument of the form `SERVICE=VALUE`.
-package struct Assignment<Value: Sendable>: Sendable {
+package struct Assignment<Value: Hashable & Sendable>: Hashable, Sendable {
     package let service: String
     package let value: Value
+
+    package init(_ value: Value, to service: String) {
+        (self.service, self.value) = (service, value)
+    }
 
     fileprivate init(_ word: String, _ form: String, read: (String) -> Value?) throws {
         let parts = word.split(separator: "=", maxSplits: 1).map(String.init)

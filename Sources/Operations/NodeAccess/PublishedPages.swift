@@ -1,3 +1,4 @@
+import Sending
 import Basics
 import ClusterSession
 import EngineServer

@@ -1,6 +1,7 @@
 import Basics
 import Foundation
 import Operations
+import Procedures
 import ProgramKit
 import SwarmModel
 import SwarmStore
@@ -17,7 +18,7 @@ struct BackupFileTests {
         try Data("earlier".utf8).write(to: URL(filePath: path))
         let backup = try SwarmBackup(swarm.world.store, now: swarm.world.now, time: swarm.now)
         try swarm.create("web")
-        let error = #expect(throws: CLIError.self) {
+        let error = #expect(throws: RunError.self) {
             try BackupFile.write(backup, of: swarm.world.store, to: path)
         }
         #expect(error?.description.contains("service web is missing") == true)

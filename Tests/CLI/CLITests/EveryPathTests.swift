@@ -1,17 +1,19 @@
-import FoundationEssentials
 import Agents
 import Basics
 import Cells
 import ClusterSession
+import FoundationEssentials
 import Hosting
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
 import Synchronization
 import Testing
 import UncheckedWrites
+
 @testable import CLI
 @testable import Console
 @testable import ConsoleLoop
@@ -179,10 +181,10 @@ import UncheckedWrites
         let session = try await cluster(with: .unpinnedVolume)
         let version = await session.snapshot().store.version
         let environment = SystemEnvironment(session: session, screen: nil, theme: "")
-        let call = SubcommandCall(CommandArguments.split(line), title: "")
+        let words = CommandArguments.split(line)
         let run = Task {
             withUnsafeCurrentTask { $0?.cancel() }
-            return await environment.runSubcommand(call, on: SubcommandChannel { _ in })
+            return await environment.run(words, on: RunChannel { _ in })
         }
         #expect(await run.value != 0)
         #expect(await session.snapshot().store.version == version)
@@ -196,10 +198,10 @@ import UncheckedWrites
     func `a mistyped argument is a hint in the console`(line: String) async throws {
         let session = try await cluster(with: .unpinnedVolume)
         let hints = Mutex(0)
-        let channel = SubcommandChannel { if case .rejected = $0 { hints.withLock { $0 += 1 } } }
-        let call = SubcommandCall(CommandArguments.split(line), title: "")
-        _ = await SystemEnvironment(session: session, screen: nil, theme: "").runSubcommand(
-            call,
+        let channel = RunChannel { if case .rejected = $0 { hints.withLock { $0 += 1 } } }
+        let words = CommandArguments.split(line)
+        _ = await SystemEnvironment(session: session, screen: nil, theme: "").run(
+            words,
             on: channel
         )
         #expect(hints.withLock { $0 } == 1)
@@ -324,14 +326,14 @@ import UncheckedWrites
         let environment = SystemEnvironment(session: session, screen: nil, theme: "")
         let lines = Mutex("")
         let hasEnded = Mutex(false)
-        let channel = SubcommandChannel { report in
+        let channel = RunChannel { report in
             if case .line(let line, _) = report { lines.withLock { $0 += line.string + "\n" } }
         }
         let commands = (line.contains("BACKUP") ? ["backup -o BACKUP"] : []) + [line]
         let run = Task {
             for command in commands {
                 let words = CommandArguments.split(command).map { values[$0] ?? $0 }
-                _ = await environment.runSubcommand(SubcommandCall(words, title: ""), on: channel)
+                _ = await environment.run(words, on: channel)
             }
             hasEnded.withLock { $0 = true }
         }
@@ -374,15 +376,14 @@ import UncheckedWrites
             let words =
                 CommandArguments.split(line)
                 + (path == .dryRun ? ["--dry-run"] : [])
-            let channel = SubcommandChannel { report in
+            let channel = RunChannel { report in
                 switch report {
-                case .line(let line, _), .status(let line, _):
+                case .line(let line, _), .status(let line, _, _):
                     lines.withLock { $0 += line.string + "\n" }
                 default: break
                 }
             }
-            let call = SubcommandCall(words, title: "")
-            let run = Task { await environment.runSubcommand(call, on: channel) }
+            let run = Task { await environment.run(words, on: channel) }
             // Some commands wait for the update that they start.
             let interrupter = Task {
                 let version = store.service(named: "s_db")?.specVersion

@@ -1,4 +1,5 @@
 import Basics
+import Procedures
 import SwarmModel
 import SwarmStore
 import SwarmWorld
@@ -16,7 +17,7 @@ struct ExactNameTests {
         let resolver = NameResolver(changing: swarm.snapshot, ProgressLine())
         for word in ["db", String(id.prefix(2))] {
             #expect(throws: PromptError.self) { try resolver.labelChange([word, "a=1"]) }
-            #expect(throws: CLIError.self) {
+            #expect(throws: RunError.self) {
                 try ServiceSelection(in: store, ProgressLine()).one(word)
             }
         }

@@ -5,6 +5,7 @@ import ClusterSession
 import Hosting
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -145,9 +146,9 @@ struct SameWritesTests {
             _ = try await session.base.perform(.createService(other))
             let failing = RecordingSession(session.base, limit: 1)
             let code = await SystemEnvironment(session: failing, screen: nil, theme: "")
-                .runSubcommand(
-                    SubcommandCall(["scale", "s_web=6", "s_api=6"], title: ""),
-                    on: SubcommandChannel { report in
+                .run(
+                    ["scale", "s_web=6", "s_api=6"],
+                    on: RunChannel { report in
                         if case .line(let line, true) = report {
                             lines.withLock { $0.append(line.string) }
                         }
@@ -166,8 +167,8 @@ struct SameWritesTests {
 
     private func start(_ line: String, in session: any ClusterSession) -> Task<Int32, Never> {
         let environment = SystemEnvironment(session: session, screen: nil, theme: "")
-        let call = SubcommandCall(CommandArguments.split(line), title: "")
-        return Task { await environment.runSubcommand(call, on: SubcommandChannel { _ in }) }
+        let words = CommandArguments.split(line)
+        return Task { await environment.run(words, on: RunChannel { _ in }) }
     }
 
     private func isComplete(_ verb: Verb, in session: RecordingSession) -> Bool {

@@ -1,11 +1,12 @@
-import Operations
-import ScreenKit
 import Basics
 import Cells
 import ClusterSession
 import Console
 import ConsoleLoop
+import Operations
+import Procedures
 import Reports
+import ScreenKit
 import SwarmModel
 import SwarmStore
 import Synchronization
@@ -61,26 +62,7 @@ import UncheckedWrites
         func script(of operation: OperationID) throws(EngineError) -> any ForecastScript {
             throw EngineError(status: 409, message: "there is no plan")
         }
-        func deployStack(
-            _ operation: OperationID,
-            isStopped: @escaping @Sendable () -> Bool,
-            report: @escaping @Sendable (SafeText) -> Void
-        ) async -> OperationOutcome { .done }
-        func rollBackStack(
-            _ rollback: StackRollback,
-            isStopped: @escaping @Sendable () -> Bool,
-            report: @escaping @Sendable (SafeText) -> Void
-        ) async -> OperationOutcome { .done }
-        func rotate(
-            _ rotation: DataRotation,
-            isStopped: @escaping @Sendable () -> Bool,
-            report: @escaping @Sendable (SafeText) -> Void
-        ) async -> OperationOutcome { .done }
-        func removeStack(
-            _ name: String,
-            isStopped: @Sendable () -> Bool,
-            report: @Sendable (SafeText) -> Void
-        ) async -> OperationOutcome { .done }
+        func deployment(plannedBy operation: OperationID) -> (any Procedure)? { nil }
         var directory: String { "/" }
         func changeDirectory(to path: String) -> EngineError? { nil }
         func variable(_ name: String) -> String? { nil }

@@ -4,6 +4,7 @@ import ClusterSession
 import Compose
 import Foundation
 import Hosting
+import Sending
 import Stacks
 import SwarmModel
 import SwarmStore

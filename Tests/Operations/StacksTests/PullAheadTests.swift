@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import Compose
 import Hosting
+import Sending
 import Stacks
 import SwarmModel
 import SwarmStore

@@ -1,5 +1,6 @@
 import ClusterSession
 import Operations
+import Sending
 import Stacks
 import SwarmModel
 import SwarmStore

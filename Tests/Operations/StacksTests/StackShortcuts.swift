@@ -1,9 +1,11 @@
 import Basics
-import Operations
-import SwarmModel
 import ClusterSession
 import Compose
+import Operations
+import Sending
+import SwarmModel
 import SwarmStore
+
 @testable import Stacks
 
 extension StackPlan {

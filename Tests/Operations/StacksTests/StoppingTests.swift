@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Compose
+import Sending
 import Stacks
 import SwarmModel
 import SwarmStore

@@ -2,6 +2,7 @@ import Basics
 import ClusterSession
 import Compose
 import Operations
+import Sending
 import Stacks
 import SwarmModel
 import SwarmStore

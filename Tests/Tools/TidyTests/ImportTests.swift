@@ -7,8 +7,8 @@ import Testing
 @Suite struct ImportTests {
     /// The rank of each directory in `Sources`.
     private static let layers = [
-        "Support": 0, "Core": 1, "Engine": 2, "Runtime": 3, "Operations": 4, "Console": 5,
-        "Training": 5, "CLI": 6, "skep": 7,
+        "Support": 0, "Core": 1, "Engine": 2, "Runtime": 3, "Operations": 4, "Reports": 5,
+        "Procedures": 6, "Console": 7, "Training": 7, "CLI": 8, "skep": 9,
     ]
 
     /// The controllers communicate only through the store.
@@ -39,7 +39,7 @@ import Testing
             let rank: Int = try #require(Self.layers[String(path.split(separator: "/")[1])])
             ranks[target] = rank
         }
-        #expect(ranks["Console"] == 5)
+        #expect(ranks["Console"] == 7)
         for (target, rank) in ranks {
             for (file, module) in try Self.imports(of: target) {
                 #expect(ranks[module] ?? 0 <= rank, "\(file) may not import \(module)")
@@ -60,8 +60,9 @@ import Testing
             "Compose", "DockerCommands", "EmbeddedFiles", "Grammar", "MirrorKit", "Replicas",
             "Stacks", "YAMLText",
         ])
-        // An asciicast needs the styles of a theme.
-        let exceptions = target == "Recording/Asciicasts" ? ["Theming"] : []
+        // An asciicast needs the styles of a theme. The console makes procedures, but runs none.
+        let exceptions =
+            ["Recording/Asciicasts": ["Theming"], "Console": ["Procedures"]][target] ?? []
         for (file, module) in try Self.imports(of: target) where !exceptions.contains(module) {
             if file.hasSuffix("Base64.swift"), module == "COpenSSL" { continue }
             #expect(allowed.contains(module), "\(file) may not import \(module)")
@@ -74,6 +75,17 @@ import Testing
             try Self.imports(of: target).contains { $0.module == library }
         }
         #expect(found == users)
+    }
+
+    /// A file sees the methods that write to a swarm only if it imports their module.
+    @Test(arguments: ["CLI", "Console", "ConsoleLoop"])
+    func `a front end writes to a swarm only through Procedures`(target: String) throws {
+        for (file, module) in try Self.imports(of: target) where file != "CLI/DemoScript.swift" {
+            #expect(
+                !["Sending", "UncheckedWrites"].contains(module),
+                "\(file) may not import \(module)"
+            )
+        }
     }
 
     /// Only the console and the modules that run or configure it may use its model.

@@ -23,7 +23,10 @@ import Testing
                 .map { "\(parent)/\($0)" }
         }
         let paths = try children(of: "Sources").flatMap { path in
-            ["Sources/CLI", "Sources/skep"].contains(path) ? [path] : try children(of: path)
+            let isTarget = ["CLI", "Procedures", "Reports", "skep"].contains {
+                path == "Sources/\($0)"
+            }
+            return isTarget ? [path] : try children(of: path)
         }
         return Dictionary(
             uniqueKeysWithValues: try (paths + children(of: "Tools")).map {
@@ -125,15 +128,15 @@ import Testing
     /// The demo's script plays another client.
     @Test func `only one file sends commands without admission`() throws {
         let targets = [
-            "CLI", "Console", "ConsoleLoop", "NodeAccess", "Operations", "Reports",
-            "Stacks",
+            "CLI", "Console", "ConsoleLoop", "NodeAccess", "Operations", "Procedures", "Reports",
+            "Sending", "Stacks",
         ]
         let importers = try targets.flatMap(Self.sources).filter {
             $0.text.contains("import UncheckedWrites")
         }
         #expect(
             importers.map(\.path) == [
-                "CLI/DemoScript.swift", "Stacks/ClusterSession+Sending.swift",
+                "CLI/DemoScript.swift", "Sending/ClusterSession+Sending.swift",
             ]
         )
     }

@@ -1,18 +1,20 @@
-import Localization
-import POSIX
-@testable import Agreement
 import Basics
-@testable import CLI
 import Cells
 import ClusterSession
-@testable import Console
-@testable import ConsoleLoop
 import Hosting
+import Localization
 import Operations
+import POSIX
 import Reports
 import SwarmModel
 import SwarmStore
 import Synchronization
+
+@testable import Agreement
+@testable import CLI
+@testable import Console
+@testable import ConsoleLoop
+@testable import Procedures
 
 /// One run of skep's own subcommand or console action in this process, on a simulated clock.
 final class InProcessCommand: Sendable {
@@ -55,29 +57,28 @@ final class InProcessCommand: Sendable {
     }
 
     private func perform(_ words: [String]) async -> Int32 {
-        let environment = SystemEnvironment(session: session, screen: nil, theme: "")
-        if words[0] == ":rotate" {
-            let rotation = DataRotation(
-                kind: .secret,
-                name: words[1],
-                newName: nil,
-                path: words[2],
-                in: session.snapshot().store
-            )
-            let outcome = await environment.rotate(rotation, isStopped: { false }, report: record)
-            if case .failed(let error) = outcome { record(SafeText(sanitizing: error.message)) }
-            return outcome == .done ? 0 : 1
-        }
-        let channel = SubcommandChannel { [self] report in
-            switch report {
+        let channel = RunChannel { [self] event in
+            switch event {
             case .line(let text, _), .rejected(let text): record(text)
             default: break
             }
         }
-        return await environment.runSubcommand(
-            SubcommandCall(Array(words.dropFirst()), title: ""),
-            on: channel
+        let console = HostingConsole(session, on: channel)
+        guard words[0] == ":rotate" else {
+            let environment = SystemEnvironment(session: session, screen: nil, theme: "")
+            return await environment.runSubcommand(Array(words.dropFirst()), in: console).rawValue
+        }
+        let store = session.snapshot().store
+        let rotation = DataRotation(
+            kind: .secret,
+            name: words[1],
+            newName: nil,
+            path: words[2],
+            in: store
         )
+        let outcome = await console.run(RotateData(rotation))
+        (outcome.lines + [outcome.error].compactMap(\.self)).forEach(console.warn)
+        return outcome.code == .done ? 0 : 1
     }
 
     @Sendable private func record(_ line: SafeText) {

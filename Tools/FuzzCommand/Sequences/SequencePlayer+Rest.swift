@@ -1,13 +1,15 @@
-import POSIX
-@testable import Agreement
 import Basics
-@testable import CLI
 import ClusterSession
 import DockerCommands
 import Operations
+import POSIX
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
+
+@testable import Agreement
+@testable import CLI
 
 // The checks of the idle cluster after a sequence. Each of them works on its own copy.
 extension SequencePlayer {

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -54,7 +55,7 @@ extension ConsoleModel {
         subcommands.runs.filter { id, run in
             let isRepeated =
                 subcommands.runs.last { $0.run.call.arguments == run.call.arguments }?.id != id
-            let hasFailed = ![nil, 0, SubcommandFeature.interrupted].contains(run.exitCode)
+            let hasFailed = ![nil, .done, .interrupted].contains(run.exitCode)
             return !run.call.isMaintenance && (run.isRunning || (hasFailed && !isRepeated))
         }.suffix(3).reversed()
     }

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import Operations
+import Procedures
 import Reports
 
 // Resumes and cancels unfinished operations.
@@ -16,7 +17,7 @@ extension ConsoleModel {
 
     mutating func resume(_ claim: Claim, origin: SafeText) -> [ConsoleEffect] {
         confirm(
-            SubcommandCall(["operations", "resume", claim.name], title: "Resume \(claim.name)"),
+            SubcommandCall(ResumeOperation(claim.name), title: "Resume \(claim.name)"),
             lines: [claim.summary, "It continues with its original options."],
             origin: origin
         )
@@ -33,7 +34,7 @@ extension ConsoleModel {
 
 extension Claim {
     var cancellation: SubcommandCall {
-        SubcommandCall(["operations", "cancel", name], title: "Cancel \(name)")
+        SubcommandCall(CancelOperation(name), title: "Cancel \(name)")
     }
 
     var summary: LocalizedText { "\(description): \(progress)" }

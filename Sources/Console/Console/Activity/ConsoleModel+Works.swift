@@ -1,39 +1,51 @@
-import Basics
+package import Basics
 import Localization
+import Procedures
 import Reports
 import SwarmModel
 
-// Handles the progress of multi-step operations: stack deployment, stack removal, and config or
-// secret rotation.
+extension RunEvent {
+    /// The lines that the event adds to a log of steps.
+    package var steps: [SafeText] {
+        switch self {
+        case .line(let text, _): [text]
+        case .status(_, _, let changes): changes
+        case .ended(let outcome): outcome.lines.map(\.safe)
+        default: []
+        }
+    }
+}
+
+// Handles the progress and the outcome of procedures.
 extension ConsoleModel {
-    mutating func handle(_ id: OperationID, progress: [SafeText], ended: OperationOutcome?) {
-        operations.change(id) { $0.steps += progress }
-        if let ended { finish(id, ended) }
+    mutating func handle(_ id: OperationID, step event: RunEvent) {
+        operations.change(id) { $0.steps += event.steps }
+        if case .ended(let outcome) = event {
+            noteForLesson(error: outcome.failure)
+            finish(id, outcome)
+        } else if event.steps.isEmpty {
+            return
+        }
         refreshText()
     }
 
-    private mutating func finish(_ id: OperationID, _ end: OperationOutcome) {
-        noteForLesson(error: nil)
-        switch end {
-        case .done:
-            guard let operation = operations.finish(id, .done(""), at: now) else { return }
+    /// Logs the outcome, and shows it as a toast unless its page is open.
+    mutating func finish(_ id: OperationID, _ outcome: Outcome, isShown: Bool = false) {
+        let isStopped = outcome.code == .interrupted
+        operations.change(id) { ($0.left, $0.isStopped) = (outcome.skipped.map(\.safe), isStopped) }
+        let unanswered = outcome.unanswered.map { localized("\($0): may have been applied") }
+        let message = ((isStopped ? unanswered : outcome.failure) ?? "").safe
+        let isDone = outcome.code == .done
+        guard let operation = operations.finish(id, isDone ? .done("") : .failed(message), at: now),
+            !isShown
+        else { return }
+        if isDone {
             reportSuccess(of: operation)
-        case .failed(let error), .partlyApplied(let error, _):
-            let message = error.message.safe
-            noteForLesson(error: message.string)
-            guard let operation = operations.finish(id, .failed(message), at: now) else { return }
-            toast(operation.title + ": " + message, .failure)
-        case .stopped(let left, let unanswered):
-            operations.change(id) {
-                $0.left = left
-                $0.isStopped = true
-            }
-            let message = unanswered.map { localized("\($0): may have been applied").safe }
-            guard let operation = operations.finish(id, .failed(message ?? ""), at: now) else {
-                return
-            }
-            let count = Amount.count(left.count, "step")
+        } else if isStopped {
+            let count = Amount.count(outcome.skipped.count, "step")
             toast("\(operation.title): stopped, \(count) skipped", .warning)
+        } else {
+            toast(operation.title + ": " + message, .failure)
         }
     }
 
@@ -60,6 +72,7 @@ extension ConsoleModel {
     /// A second request, or an unreachable cluster, stops it without waiting.
     mutating func stopWork() -> [ConsoleEffect] {
         guard let operation = stoppable else { return [] }
+        if subcommands[operation.id] != nil { return stopSubcommand(operation.id) }
         var awaitsStep = !operation.isStopped
         if case .lost = connection { awaitsStep = false }
         operations.change(operation.id) { $0.isStopped = true }

@@ -2,6 +2,7 @@ package import Basics
 package import ClusterSession
 package import NodeCalls
 package import Operations
+package import Procedures
 package import Reports
 package import SwarmModel
 
@@ -10,10 +11,8 @@ package import SwarmModel
 package indirect enum ConsoleEffect: Hashable, Sendable {
     /// Run the command and reply with ``ConsoleMessage/outcome(_:_:)``.
     case perform(AdmittedCommand, OperationID)
-    /// Like `perform`, with additional request options for the engine.
-    case send(AdmittedCommand, RequestOptions, OperationID)
-    /// Send a rollback, unless the build of any of these specs is gone.
-    case rollBack(AdmittedCommand, OperationID, checking: [ServiceSpec])
+    /// Like `perform`, for a write that has options or needs checks.
+    case send(ConfirmedWrite, OperationID)
     /// Deliver lines with ``ConsoleMessage/logLines(_:_:ended:)`` until closed.
     case openLogs(LogRequest, LogStreamID)
     case closeLogs(LogStreamID)
@@ -25,28 +24,17 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     case loadSwarm
     /// Read the Compose files and reply with ``ConsoleMessage/stackPlan(_:_:)``.
     case planStack(StackCall, OperationID)
-    /// Apply the operation's plan and report with ``ConsoleMessage/workProgress(_:_:ended:)``.
+    /// Run a procedure and report with ``ConsoleMessage/run(_:_:)``.
+    case run(AnyProcedure, OperationID)
+    /// Like `run`, for the operation's stack plan.
     case deployStack(OperationID)
-    /// Undo the completed steps of a failed deployment.
-    ///
-    /// Progress is reported as for a deployment.
-    case rollBackStack(StackRollback, OperationID)
-    /// Remove all objects of a stack.
-    ///
-    /// Progress is reported as for a deployment.
-    case removeStack(name: String, OperationID)
     /// Create an object from the file and reply with ``ConsoleMessage/outcome(_:_:)``.
     case createFromFile(FileObjectKind, name: String, path: String, OperationID)
     /// Open the spec in the user's editor and reply with ``ConsoleMessage/editedSpec(_:_:)``.
     case editSpec(ObjectReference)
     /// Open an existing file in the user's editor and report the result with a notice.
     case editFile(String)
-    /// Send the edited spec and reply with ``ConsoleMessage/outcome(_:_:)``.
-    case changeSpec(ObjectReference, version: UInt64, SpecEdit, OperationID)
-    /// Create the new config or secret and switch the services to it.
-    ///
-    /// Progress is reported as for a deployment.
-    case rotateData(DataRotation, OperationID)
+
     /// Attach the terminal to a command in the task's container.
     ///
     /// If `end` is set, that message is shown when the command exits, until the user presses a key.
@@ -86,11 +74,11 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     case stopDocker(OperationID)
     /// Stop a multi-step operation, with or without waiting for its current step.
     case stopWork(OperationID, awaitsStep: Bool)
-    /// Run a skep subcommand and report with ``ConsoleMessage/subcommand(_:_:)``.
+    /// Like `run`, for a subcommand that prints its outcome on a page.
     ///
     /// ``stopWork(_:awaitsStep:)`` interrupts it.
     case runSubcommand(SubcommandCall, OperationID)
-    case inputToSubcommand(OperationID, SubcommandInput)
+    case inputToSubcommand(OperationID, RunInput)
     /// List the files that complete a word and reply with ``ConsoleMessage/paths(_:_:)``.
     case listPaths(String)
     /// List the options that complete a subcommand's last word, and reply as for `listPaths`.

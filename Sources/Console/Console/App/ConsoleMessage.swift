@@ -4,6 +4,7 @@ package import ClusterSession
 package import DockerCommands
 package import Localization
 package import NodeCalls
+package import Procedures
 package import Reports
 package import SwarmModel
 
@@ -40,12 +41,12 @@ package indirect enum ConsoleMessage: Sendable {
     case time(WallTime)
     /// The plan for a stack deployment.
     case stackPlan(OperationID, Result<StackPlanText, EngineError>)
-    /// The newly completed steps of a multi-step operation, and its result once it ends.
-    case workProgress(OperationID, [SafeText], ended: OperationOutcome?)
+    /// The progress of a procedure, or its outcome.
+    case run(OperationID, RunEvent)
     /// A full or partial result of a ``ConsoleEffect/askNodes(_:_:)``.
     case nodes(NodeCallID, NodeReply)
     case lesson(LessonMessage)
-    case subcommand(OperationID, SubcommandReport)
+
     /// The files that complete a word at the prompt.
     case paths(String, [String])
     /// The events before the first snapshot, oldest first.
@@ -112,18 +113,6 @@ package struct StackPlanText: Hashable, Sendable {
         self.isEmpty = isEmpty
         self.successors = successors
     }
-}
-
-/// The result of a multi-step operation.
-package enum OperationOutcome: Hashable, Sendable {
-    case done
-    case failed(EngineError)
-    /// The operation failed after completing the steps in `made`, which can be undone.
-    case partlyApplied(EngineError, made: [SafeText])
-    /// The user stopped the operation.
-    ///
-    /// `left` lists the skipped steps, and `unanswered` is the step whose result is unknown.
-    case stopped(left: [SafeText], unanswered: SafeText?)
 }
 
 /// Identifies an operation, to match it with its result.

@@ -143,7 +143,7 @@ package struct ConsoleModel: Sendable {
         case .editedSpec(let reference, let edit): return handle(reference, edit)
         case .editedFile(let path, true): toast("saved to \(path)", .success)
         case .editedFile(let path, false): toast("\(path) is unchanged", .information)
-        case .workProgress(let id, let lines, let ended): handle(id, progress: lines, ended: ended)
+        case .run(let id, let event) where subcommands[id] == nil: handle(id, step: event)
         case .themeChanged(let name, let error): handle(theme: name, error: error)
         case .themeRequested(let name): return [.setTheme(name)]
         case .notice(let messages, let severity): toast(messages, severity)
@@ -154,7 +154,7 @@ package struct ConsoleModel: Sendable {
             toast("\(problem); the previous configuration remains in effect", .failure)
         // Each of these messages is for one feature.
         case .dockerAsks, .dockerOutput, .forecast, .lesson, .logLines, .nameAnswer, .nodes,
-            .placement, .pluginOutput, .stackPlan, .subcommand, .paths, .pastEvents:
+            .placement, .pluginOutput, .run, .stackPlan, .paths, .pastEvents:
             break
         }
         return []

@@ -4,6 +4,7 @@ import ClusterSession
 import Localization
 import NodeCalls
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 
@@ -76,7 +77,7 @@ indirect enum Change: Hashable, Sendable {
     /// Runs a subcommand that does not ask automatically. `lines` describe its effect, or its risks.
     case subcommand(SubcommandCall, lines: [LocalizedText] = [], isRisky: Bool = false)
     /// Answers the question of a running subcommand.
-    case answer(OperationID, SubcommandQuestion, title: LocalizedText, output: [Line])
+    case answer(OperationID, RunQuestion, title: LocalizedText, output: [Line])
     /// Quits although these operations, or a changed demo cluster, depend on the console.
     case quit([LocalizedText], losesCluster: Bool)
     /// Rewinds the cluster to an earlier moment, undoing everything between then and `asked`.

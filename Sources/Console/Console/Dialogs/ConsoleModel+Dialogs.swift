@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -168,13 +169,11 @@ extension ConsoleModel {
     /// Sends the commands of a plan whose risks the user has accepted.
     mutating func send(_ plan: ChangePlan, _ confirmation: Confirmation) -> [ConsoleEffect] {
         let options = confirmation.part.contents.options
-        // Each command checks all builds, so that a canary is never aborted in part.
-        let builds =
-            cluster?.snapshot.source.isSimulated == false ? plan.draft.rollbacks.map(\.spec) : []
+        let rollbacks = plan.draft.rollbacks.map(\.spec)
         return plan.acceptingRefusals().map { command in
             let id = record(confirmation)
-            if options != RequestOptions() { return .send(command, options, id) }
-            return builds.isEmpty ? .perform(command, id) : .rollBack(command, id, checking: builds)
+            if options == RequestOptions(), rollbacks.isEmpty { return .perform(command, id) }
+            return .send(.command(command, options, rollbacks: rollbacks), id)
         }
     }
 

@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -91,8 +92,10 @@ enum MaintenanceCommands {
             "skep maintenance --resume --skip-node",
             rejection: { $0.skipRejection }
         ) { maintenanceStatus in
+            var skip = RunMaintenance(.resume)
+            skip.skipsNode = true
             var call = SubcommandCall(
-                ["maintenance", "--resume", "--skip-node"],
+                skip,
                 title: "Skip node \(maintenanceStatus.current?.name ?? "")"
             )
             call.replaces = maintenanceStatus.active?.id
@@ -113,7 +116,7 @@ enum MaintenanceCommands {
         ) { maintenanceStatus in
             .subcommand(
                 SubcommandCall(
-                    ["maintenance", "--resume"],
+                    RunMaintenance(.resume),
                     title: "Retry node \(maintenanceStatus.current?.name ?? "")"
                 ),
                 lines: ["skep checks the node again, and continues where the maintenance stopped."]
@@ -127,10 +130,9 @@ enum MaintenanceCommands {
             "skep maintenance --resume --accept RISK",
             rejection: { $0.risks.isEmpty ? "no risk has stopped the maintenance" : nil }
         ) { maintenanceStatus in
-            let call = SubcommandCall(
-                ["maintenance", "--resume"] + maintenanceStatus.risks.map { "--accept=\($0)" },
-                title: "Accept the risks"
-            )
+            var resume = RunMaintenance(.resume)
+            resume.accepted = maintenanceStatus.risks
+            let call = SubcommandCall(resume, title: "Accept the risks")
             return .subcommand(
                 call,
                 lines: (maintenanceStatus.runs.last?.run.risks ?? []).map {
@@ -151,7 +153,7 @@ enum MaintenanceCommands {
                 .subcommand($0.cancellation, lines: [$0.summary, $0.effectOfCanceling])
             }
                 ?? .subcommand(
-                    SubcommandCall(["maintenance", "--forget"], title: "Cancel the maintenance")
+                    SubcommandCall(RunMaintenance(.forget), title: "Cancel the maintenance")
                 )
         },
         Action(
@@ -204,7 +206,9 @@ extension ConsoleModel {
         if let (id, run) = maintenanceStatus.active, let question = run.question {
             return ask(.answer(id, question, title: title, output: []))
         }
-        let call = SubcommandCall(["maintenance", "--resume", "--skip-command"], title: title)
+        var resume = RunMaintenance(.resume)
+        resume.skipsCommand = true
+        let call = SubcommandCall(resume, title: title)
         return ask(.subcommand(call, lines: ["The command does not run again for this node."]))
     }
 }
@@ -254,23 +258,32 @@ extension DialogBuilder {
             )
         }
         contents.addLine("In a command, {} is the hostname: ssh {} sudo reboot")
-        let stopped = nodes.flatMap(servicesWithData).map(\.name).uniqued()
-        var options = stopped.map { "--stop-in-place=\($0)" }
-        options += nodes.flatMap {
-            addOutages(duringMaintenanceOf: $0, stopping: servicesWithData(on: $0), to: &contents)
+        var maintenance = RunMaintenance(.start(nodes.map { store.argument(for: $0.id) }))
+        maintenance.command = command
+        maintenance.stoppedInPlace = nodes.flatMap(servicesWithData).map(\.name).uniqued()
+        for node in nodes {
+            let bound = addOutages(
+                duringMaintenanceOf: node,
+                stopping: servicesWithData(on: node),
+                to: &contents
+            )
+            for service in bound {
+                // A pin also marks the outage as planned, and protects the waiting task.
+                if (try? StopInPlace.mark(service, on: node.id, in: store)) != nil {
+                    maintenance.stoppedInPlace.append(service.name)
+                } else {
+                    maintenance.accepted.append(RiskAcceptance(.constraint, name: service.name))
+                }
+            }
         }
         for node in nodes {
             for risk in Risk.quorum(without: node, cluster.snapshot.managers) {
                 contents.warn(risk.text)
                 contents.needsAcceptance = true
-                options.append("--accept=\(risk.acceptance(on: node.displayName))")
+                maintenance.accepted.append(risk.acceptance(on: node.displayName))
             }
         }
-        options += nodes.map { store.argument(for: $0.id) }
-        let call = SubcommandCall(
-            ["maintenance"] + options + (command.isEmpty ? [] : ["--"] + command),
-            title: contents.title
-        )
+        let call = SubcommandCall(maintenance, title: contents.title)
         (contents.action, contents.docker) = (
             DialogAction(running: call), command.isEmpty ? "" : call.commandLine
         )

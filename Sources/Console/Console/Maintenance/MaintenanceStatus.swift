@@ -1,6 +1,7 @@
 import Basics
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 
@@ -24,7 +25,8 @@ struct MaintenanceStatus: Sendable {
         active = latest?.run.isRunning == true ? latest : nil
         plan = active?.run.plan ?? MaintenanceRecord(in: cluster.store)?.plan ?? latest?.run.plan
         isRefused =
-            claim == nil && runs.last?.run.plan?.hasStarted == false && runs.last?.run.exitCode == 1
+            claim == nil && runs.last?.run.plan?.hasStarted == false
+            && runs.last?.run.exitCode == .failed
     }
 
     var current: MaintenancePlan.Stop? { plan?.current }

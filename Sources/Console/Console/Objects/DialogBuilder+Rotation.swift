@@ -1,8 +1,9 @@
-import ClusterSession
 import Basics
 import Cells
+import ClusterSession
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -75,7 +76,7 @@ extension DialogBuilder {
         rotation.accepted = plan.refusals.map(\.override)
         return DialogAction(plan: plan, forecast: .script(RotationRun.dryRun(of: rotation))) {
             [rotation] in
-            [.rotateData(rotation, $0.record($1, hasSteps: true))]
+            [.run(AnyProcedure(RotateData(rotation)), $0.record($1, hasSteps: true))]
         }
     }
 

@@ -218,15 +218,15 @@ extension DialogBuilder {
 
     /// Names the services that a maintenance takes down although they have no local volume.
     ///
-    /// - Returns: The options with which the maintenance does what these warnings announce.
+    /// - Returns: The replicated services among them that can run only on the node.
     func addOutages(
         duringMaintenanceOf node: Node,
         stopping stopped: [Service],
         to contents: inout DialogContent
     )
-        -> [String]
+        -> [Service]
     {
-        var options: [String] = []
+        var bound: [Service] = []
         for service in stopped {
             contents.warn("\(service.name) stays with its data, and is down until its node is back")
         }
@@ -238,16 +238,12 @@ extension DialogBuilder {
                 contents.warn(
                     "\(service.name) can run only on \(node.displayName), so it will be down until the node returns."
                 )
-                if service.isGlobal { continue }
-                // A pin also marks the outage as planned, and protects the waiting task.
-                let canPin = (try? StopInPlace.mark(service, on: node.id, in: store)) != nil
-                let outage = RiskAcceptance(.constraint, name: service.name)
-                options.append(canPin ? "--stop-in-place=\(service.name)" : "--accept=\(outage)")
+                if !service.isGlobal { bound.append(service) }
             } else if isOnlyTask, !DataUse(of: service, on: node.id, in: store).allowsOverlap {
                 contents.warn("\(service.name) will be down until its replacement starts.")
             }
         }
-        return options
+        return bound
     }
 
     func servicesWithData(on node: Node) -> [Service] {

@@ -1,7 +1,9 @@
 import Cells
 import ClusterSession
+import Grammar
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -73,7 +75,7 @@ extension DialogBuilder {
         if declaresCanary(service) {
             // Only the registry knows whether the same tag is a new release.
             var call = SubcommandCall(
-                ["set", "image", "\(service.name)=\(input)"],
+                SetImages([Assignment(input, to: service.name)]),
                 title: contents.title
             )
             call.needsConfirmation = true

@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -47,7 +48,7 @@ extension DialogBuilder {
             },
             forecast: command.map { ForecastPlan([$0]) } ?? .without(.unreadable),
             isVerbatim: true
-        ) { [.changeSpec(reference, version: version, edit, $0.record($1))] }
+        ) { [.send(.editedSpec(reference, version: version, edit), $0.record($1))] }
         return contents
     }
 }

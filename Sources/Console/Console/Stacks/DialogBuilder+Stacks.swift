@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -55,7 +56,9 @@ extension DialogBuilder {
             model,
             confirmation in
             model.stacks.markUndone(rollback.stack)
-            return [.rollBackStack(rollback, model.record(confirmation, hasSteps: true))]
+            return [
+                .run(AnyProcedure(UndoStack(rollback)), model.record(confirmation, hasSteps: true))
+            ]
         }
         if !request.allAtOnce, request.target != .beforeUnfinished,
             isJoin || !plan.steps.releases.isEmpty
@@ -84,7 +87,7 @@ extension DialogBuilder {
             plan: ChangePlan(removals, in: cluster.snapshot),
             forecast: ForecastPlan(removals)
         ) {
-            [.removeStack(name: name, $0.record($1, hasSteps: true))]
+            [.run(AnyProcedure(RemoveStacks(previewed: name)), $0.record($1, hasSteps: true))]
         }
         for line in text.lines { contents.addLine(line) }
         for line in text.kept { contents.warn(line) }

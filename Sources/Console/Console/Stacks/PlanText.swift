@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import Localization
+import Procedures
 import Reports
 import SwarmModel
 
@@ -30,19 +31,20 @@ enum PlanText {
             lines += [Line(), Line("Applied:", .heading)] + plan.progress.map { Line($0) }
         }
         switch plan.end {
-        case .done:
+        case let end? where end.code == .done:
             lines += [
                 Line(),
                 Line("stack \(plan.name) is deployed; Swarm now updates its tasks", .accent),
             ]
-        case .failed(let error): lines += [Line(), Line("✗ " + error.message, .bad)]
-        case .partlyApplied(let error, let made):
-            lines += [Line(), Line("✗ " + error.message, .bad)]
-            lines +=
-                [Line(), Line("Applied before the failure:", .heading)] + made.map { Line($0) }
-        case .stopped(let left, let unanswered):
-            lines += WorkText.rest(left, unanswered) + [Line()]
+        case let end? where end.code == .interrupted:
+            lines += WorkText.rest(end.skipped.map(\.safe), end.unanswered?.safe) + [Line()]
             lines.append(Line("▲ stopped; the applied changes remain in effect", .warn))
+        case let end?:
+            lines += [Line(), Line("✗ " + (end.failure ?? "").safe, .bad)]
+            guard plan.isPartlyApplied else { break }
+            lines +=
+                [Line(), Line("Applied before the failure:", .heading)]
+                + end.completed.map { Line($0.safe) }
         case nil where plan.isStopped:
             lines += [Line(), Line(WorkText.stopping, .progress)]
         case nil where plan.hasBegun: lines += [Line(), Line("… in progress", .progress)]
@@ -56,13 +58,11 @@ enum PlanText {
     /// Returns a line that tells the user which key to press next.
     private static func next(_ plan: StackDeploymentState) -> LocalizedText? {
         if plan.rejection == nil { return "press enter to confirm and deploy" }
-        switch plan.end {
-        case .partlyApplied where plan.isReverted:
-            return "the revert was started; run :ops to see its progress"
-        case .partlyApplied:
-            return "press r to plan the remaining steps, or u to revert the applied steps"
-        case .failed, .stopped: return "press r to plan again from the current files"
+        switch plan.end?.code {
         case .done: return "press enter to show the stack's services"
+        case _? where !plan.isPartlyApplied: return "press r to plan again from the current files"
+        case _? where plan.isReverted: return "the revert was started; run :ops to see its progress"
+        case _?: return "press r to plan the remaining steps, or u to revert the applied steps"
         case nil where plan.isStopped: return nil
         case nil where plan.hasBegun: return "press ^k to stop after the current step"
         case nil where plan.plan?.successors.isEmpty == false: return nil

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Localization
+import Procedures
 
 /// A stack deployment that is planned or in progress.
 struct StackDeploymentState: Sendable {
@@ -9,7 +10,7 @@ struct StackDeploymentState: Sendable {
     var plan: StackPlanText?
     var progress: [SafeText] = []
     /// The result of the deployment, or `nil` until it ends.
-    var end: OperationOutcome?
+    var end: Outcome?
     var isStopped = false
     var hasBegun = false
     /// Whether a revert of the deployment has been started.
@@ -33,7 +34,8 @@ struct StackDeploymentState: Sendable {
     /// The reason why the deployment cannot be reverted, or `nil` if it can.
     var undoRejection: LocalizedText? {
         if isReverted { return "the deployment has already been reverted" }
-        if case .partlyApplied = end { return nil }
-        return "there is no partial deployment to revert"
+        return isPartlyApplied ? nil : "there is no partial deployment to revert"
     }
+
+    var isPartlyApplied: Bool { end?.completed.isEmpty == false }
 }

@@ -2,6 +2,7 @@ import Basics
 import ClusterSession
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 
@@ -12,9 +13,9 @@ struct StackFeature: ConsoleFeature {
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
         case .received(.stackPlan(let id, let result)): return model.handle(id, plan: result)
-        case .received(.workProgress(let id, let lines, let end)):
-            model.stacks.plans[id]?.progress += lines
-            if let end { model.stacks.plans[id]?.end = end }
+        case .received(.run(let id, let event)):
+            model.stacks.plans[id]?.progress += event.steps
+            if case .ended(let outcome) = event { model.stacks.plans[id]?.end = outcome }
         default: break
         }
         return []
@@ -44,7 +45,7 @@ extension ConsoleModel {
         switch plan {
         case .success(let text): stacks.plans[id]?.plan = text
         case .failure(let error):
-            stacks.plans[id]?.end = .failed(error)
+            stacks.plans[id]?.end = Outcome(RunError(error.message))
             noteForLesson(error: error.message)
         }
         refreshText()
@@ -107,7 +108,7 @@ extension ConsoleModel {
     }
 
     mutating func askToTakeBack() -> [ConsoleEffect] {
-        guard let (_, plan) = shownPlan, case .partlyApplied? = plan.end else { return [] }
+        guard let (_, plan) = shownPlan, plan.isPartlyApplied else { return [] }
         return ask(.rollBackStack(StackRollbackRequest(plan.name, to: .beforeUnfinished)))
     }
 

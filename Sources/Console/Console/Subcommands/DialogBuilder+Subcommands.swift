@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -22,7 +23,7 @@ extension DialogBuilder {
     /// Shows a subcommand's question below the preview that it has printed.
     func answerContents(
         _ id: OperationID,
-        _ question: SubcommandQuestion,
+        _ question: RunQuestion,
         title: LocalizedText,
         output: [Line],
         input: String
@@ -65,15 +66,17 @@ extension DialogBuilder {
             contents.fieldError = "enter the name of a file"
             return contents
         }
-        let nodeOption = node.map { ["--node=\(store.argument(for: $0))"] } ?? []
-        let arguments =
+        let (name, title) = (node.map { store.argument(for: $0) }, contents.title)
+        var call =
             isBackup
-            ? ["--output=\(file)", "--no-clobber", "--", volume]
-            : ["--replace", "--", volume, file]
-        var call = SubcommandCall(
-            ["volume", transfer.verb] + nodeOption + arguments,
-            title: contents.title
-        )
+            ? SubcommandCall(
+                BackUpVolume(volume, on: name, to: file, keepsExisting: true),
+                title: title
+            )
+            : SubcommandCall(
+                RestoreVolume(volume, on: name, from: file, replace: true),
+                title: title
+            )
         call.needsConfirmation = true
         contents.action = DialogAction(running: call)
         contents.docker = call.commandLine
@@ -119,11 +122,12 @@ extension DialogBuilder {
             contents.fieldError = "the volume cannot move to \(target.displayName)"
             return contents
         }
-        let from = source.map { ["--from=\(store.argument(for: $0))"] } ?? []
-        let call = SubcommandCall(
-            ["volume", "move", "--to=\(store.argument(for: target.id))"] + from + ["--", volume],
-            title: contents.title
+        let move = MoveVolume(
+            volume,
+            from: source.map { store.argument(for: $0) },
+            to: store.argument(for: target.id)
         )
+        let call = SubcommandCall(move, title: contents.title)
         (contents.action, contents.docker) = (DialogAction(running: call), call.commandLine)
         return contents
     }

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import Operations
+import Procedures
 import Reports
 
 /// The output and the state of one subcommand.
@@ -13,11 +14,11 @@ struct SubcommandRun: Sendable {
     fileprivate(set) var lines: [Line] = []
     fileprivate(set) var status = SafeText()
     fileprivate(set) var fraction: Double?
-    fileprivate(set) var question: SubcommandQuestion?
+    fileprivate(set) var question: RunQuestion?
     fileprivate(set) var plan: MaintenancePlan?
     fileprivate(set) var risks: [(text: String, acceptance: RiskAcceptance)] = []
     fileprivate(set) var services: [ServiceWatch] = []
-    fileprivate(set) var exitCode: Int32?
+    fileprivate(set) var exitCode: SkepExitCode?
     fileprivate(set) var isPaused = false
     fileprivate(set) var isStopping = false
     fileprivate var isCanceled = false
@@ -28,7 +29,7 @@ struct SubcommandRun: Sendable {
 
     var isRunning: Bool { exitCode == nil }
 
-    fileprivate mutating func record(_ report: SubcommandReport) {
+    fileprivate mutating func record(_ report: RunEvent) {
         switch report {
         // The run cannot tell this console's cancellation from another client's.
         case .line(_, isWarning: true) where isCanceled: break
@@ -37,7 +38,7 @@ struct SubcommandRun: Sendable {
         case .line(let text, let isWarning): lines.append(Line(text, isWarning ? .warn : .text))
         case .rejected(let text): lines.append(Line(text, .warn))
         case .commandOutput(let text): lines.append(Line("  " + text))
-        case .status(let text, let done):
+        case .status(let text, let done, _):
             status = text
             fraction = done
         case .question(let new):
@@ -47,8 +48,8 @@ struct SubcommandRun: Sendable {
         case .services(let latest): services = latest
         case .risks(let new, let node):
             risks += new.map { ($0.message, $0.acceptance(on: node)) }
-        case .ended(let code):
-            exitCode = code
+        case .ended(let outcome):
+            exitCode = outcome.code
             question = nil
         }
         if lines.count > Self.maximumLines { lines.removeFirst(Self.maximumLines / 10) }
@@ -58,8 +59,6 @@ struct SubcommandRun: Sendable {
 /// The subcommands that this console has started.
 struct SubcommandFeature: ConsoleFeature {
     private static let maximumRuns = 20
-    /// The exit code of a subcommand that was interrupted.
-    static let interrupted: Int32 = 130
 
     /// The runs, oldest first.
     fileprivate(set) var runs: [(id: OperationID, run: SubcommandRun)] = []
@@ -68,7 +67,7 @@ struct SubcommandFeature: ConsoleFeature {
 
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
-        case .received(.subcommand(let id, let report)): model.handle(id, report)
+        case .received(.run(let id, let report)): model.handle(id, report)
         case .sync: return model.syncQuestions()
         // The operation may not have begun at that time.
         case .rewound:
@@ -137,7 +136,7 @@ extension ConsoleModel {
         return [.stopWork(id, awaitsStep: false)]
     }
 
-    mutating func send(_ input: SubcommandInput, to id: OperationID) -> [ConsoleEffect] {
+    mutating func send(_ input: RunInput, to id: OperationID) -> [ConsoleEffect] {
         let now = now
         subcommands.change(id) { run in
             if case .pause(let isPaused) = input {
@@ -150,7 +149,7 @@ extension ConsoleModel {
         return [.inputToSubcommand(id, input)]
     }
 
-    fileprivate mutating func handle(_ id: OperationID, _ report: SubcommandReport) {
+    fileprivate mutating func handle(_ id: OperationID, _ report: RunEvent) {
         subcommands.change(id) { $0.record(report) }
         defer { refreshText() }
         guard let run = subcommands[id] else { return }
@@ -161,25 +160,16 @@ extension ConsoleModel {
         case .question(.some)
         where run.call.isMaintenance ? shownMaintenance == nil : shownSubcommand?.id != id:
             toast("\(run.call.title) waits for you; see :operations", .warning)
-        case .ended(let code):
-            let isStopped =
-                run.isStopping || run.isCanceled || code == SubcommandFeature.interrupted
-            let state: Operation.State =
-                code == 0
-                ? .done("")
-                : .failed(
-                    isStopped ? "" : run.lines.last { $0.spans.first?.role == .warn }?.text ?? ""
-                )
-            operations.change(id) { $0.isStopped = isStopped && code != 0 }
-            _ = operations.finish(id, state, at: now)
+        case .ended(var outcome):
+            if run.isStopping || run.isCanceled, outcome.code != .done {
+                outcome = Outcome(.interrupted)
+            }
+            // A command that only reads has no outcome but its exit code.
+            outcome.error =
+                outcome.failure ?? run.lines.last { $0.spans.first?.role == .warn }?.text.string
             let isShown =
                 run.call.isMaintenance ? shownMaintenance != nil : shownSubcommand?.id == id
-            guard !isShown, !isStopped else { return }
-            if code == 0 {
-                toast("\(run.call.title): done", .success)
-            } else {
-                toast("\(run.call.title) failed; see :operations", .failure)
-            }
+            finish(id, outcome, isShown: isShown || outcome.code == .interrupted)
         default: break
         }
     }

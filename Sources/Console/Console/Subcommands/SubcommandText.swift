@@ -2,6 +2,7 @@ import Basics
 import Cells
 import Localization
 import Operations
+import Procedures
 import Reports
 
 extension SubcommandRun {
@@ -25,11 +26,11 @@ extension SubcommandRun {
 
     private func footer(width: Int) -> [Line] {
         switch exitCode {
-        case 0: return [Line("✓ \(call.title): done", .ok)]
-        // A dry run exits with 2 if it has found changes.
-        case 2: return [Line("✓ \(call.title): no changes were made", .ok)]
-        case SubcommandFeature.interrupted?: return [Line("▲ \(call.title): stopped", .warn)]
-        case let code?: return [Line("✗ \(call.title): failed with exit code \(code)", .bad)]
+        case .done: return [Line("✓ \(call.title): done", .ok)]
+        case .changes: return [Line("✓ \(call.title): no changes were made", .ok)]
+        case .interrupted: return [Line("▲ \(call.title): stopped", .warn)]
+        case let code?:
+            return [Line("✗ \(call.title): failed with exit code \(code.rawValue)", .bad)]
         case nil where isStopping: return [Line("stopping …", .warn)]
         case nil where question != nil: return [Line("waiting for your confirmation", .accent)]
         case nil:

@@ -1,10 +1,10 @@
-import Basics
+package import Basics
 import ClusterSession
 import Compose
 import Localization
 import Operations
 import SwarmModel
-import SwarmStore
+package import SwarmStore
 
 extension StackSteps {
     /// Returns the steps for the services.
@@ -308,7 +308,7 @@ extension Service {
     /// Whether new registry credentials would repeat a job (JOB-6) or a task that has exited (UPD-3).
     ///
     /// That is right only if its image could not be pulled.
-    func isRerunByLogin(in store: Store, now: Moment) -> Bool {
+    package func isRerunByLogin(in store: Store, now: Moment) -> Bool {
         guard Workload(of: self, in: store, now: now).exits, spec.mode.replicas != 0 else {
             return false
         }

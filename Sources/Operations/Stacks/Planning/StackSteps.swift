@@ -3,8 +3,8 @@ import ClusterSession
 import Compose
 import Localization
 import Operations
-import SwarmModel
-import SwarmStore
+package import SwarmModel
+package import SwarmStore
 
 /// The steps that bring a cluster to a stack's desired state, each with its plan item and command.
 struct StackSteps {
@@ -212,14 +212,14 @@ struct StackSteps {
 }
 
 /// The objects that have a stack's label, sorted by name.
-struct StackContents {
-    let services: [Service]
-    let secrets: [Secret]
+package struct StackContents {
+    package let services: [Service]
+    package let secrets: [Secret]
     /// The configs, excluding those in which skep stores the release history of services.
-    let configs: [Config]
-    let networks: [Network]
+    package let configs: [Config]
+    package let networks: [Network]
 
-    init(of name: String, in store: Store) {
+    package init(of name: String, in store: Store) {
         services = store.services.filter { $0.stack == name }
         secrets = store.secrets.filter { $0.stack == name }
         configs = store.configs.filter { $0.stack == name && !ReleaseRecord.isRecord($0) }
@@ -227,11 +227,11 @@ struct StackContents {
     }
 
     /// The stack's own configs, excluding deployment records.
-    var ownConfigs: [Config] {
+    package var ownConfigs: [Config] {
         configs.filter { !StackEntry.isRecord($0) && !DeploymentRecord.isRecord($0) }
     }
 
-    var isEmpty: Bool {
+    package var isEmpty: Bool {
         services.isEmpty && secrets.isEmpty && configs.isEmpty && networks.isEmpty
     }
 }

@@ -256,8 +256,6 @@ extension KoreanTexts {
             사용법: volume move VOLUME [NODE]
         %@ waits for you; see :operations
             %@: 확인을 기다립니다. :operations를 확인하세요
-        %@ failed; see :operations
-            %@ 실패. :operations를 확인하세요
         ✓ %@: done
             ✓ %@: 완료
         ✓ %@: no changes were made

@@ -1,6 +1,8 @@
 import Basics
 import ClusterSession
 import Localization
+import Procedures
+import Stacks
 import SwarmModel
 import Testing
 
@@ -15,7 +17,7 @@ struct StoppingTests {
         let plan = StackPlanText(lines: [.init(.added, LocalizedText(named: "shop_cache"))])
         driver.send(.stackPlan(id, .success(plan)))
         driver.type("<enter><enter>")
-        driver.send(.workProgress(id, ["Creating network shop_back"], ended: nil))
+        driver.send(.run(id, .line("Creating network shop_back", isWarning: false)))
         _ = driver.takeEffects()
         return (driver, id)
     }
@@ -28,10 +30,13 @@ struct StoppingTests {
         #expect(driver.takeEffects() == [.stopWork(id, awaitsStep: true)])
         #expect(driver.text.contains("stopping after this step"))
         driver.send(
-            .workProgress(
+            .run(
                 id,
-                [],
-                ended: .stopped(left: ["Creating service shop_cache"], unanswered: nil)
+                .ended(
+                    Outcome(
+                        StackError.stopped(left: ["Creating service shop_cache"], unanswered: nil)
+                    )
+                )
             )
         )
         #expect(driver.text.contains("Skipped:"))
@@ -55,10 +60,10 @@ struct StoppingTests {
         #expect(driver.text.contains("+ shop_0"))
         driver.type("<enter><enter>")
         #expect(driver.text.contains("… in progress"))
-        driver.send(.workProgress(id, ["Creating service shop_0"], ended: nil))
+        driver.send(.run(id, .line("Creating service shop_0", isWarning: false)))
         #expect(driver.text.contains("Creating service shop_0"))
         driver.type("g")
-        driver.send(.workProgress(id, ["Creating service shop_1"], ended: nil))
+        driver.send(.run(id, .line("Creating service shop_1", isWarning: false)))
         #expect(driver.text.contains("+ shop_0") && !driver.text.contains("Creating service"))
     }
 
@@ -71,10 +76,11 @@ struct StoppingTests {
             ]
         )
         driver.send(
-            .workProgress(
+            .run(
                 id,
-                [],
-                ended: .stopped(left: [], unanswered: "Creating network shop_back")
+                .ended(
+                    Outcome(StackError.stopped(left: [], unanswered: "Creating network shop_back"))
+                )
             )
         )
         #expect(driver.text.contains("This step may have been applied:"))
@@ -99,12 +105,14 @@ struct StoppingTests {
         driver.type((name ?? "") + "<enter>")
         let id = OperationID(number: 1)
         _ = driver.takeEffects()
-        driver.send(.workProgress(id, ["Step one"], ended: nil))
+        driver.send(.run(id, .line("Step one", isWarning: false)))
         driver.command("ops")
         #expect(driver.text.contains("· Step one"))
         driver.type("^k")
         #expect(driver.takeEffects() == [.stopWork(id, awaitsStep: true)])
-        driver.send(.workProgress(id, [], ended: .stopped(left: ["Step two"], unanswered: nil)))
+        driver.send(
+            .run(id, .ended(Outcome(StackError.stopped(left: ["Step two"], unanswered: nil))))
+        )
         #expect(driver.text.contains("skipped: Step two"))
         driver.type("^k")
         #expect(driver.text.contains("no multi-step operation is in progress"))

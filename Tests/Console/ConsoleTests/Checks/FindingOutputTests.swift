@@ -1,5 +1,6 @@
 import Basics
 import Foundation
+import Procedures
 import SwarmModel
 import SwarmStore
 import Testing

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Procedures
 import SwarmModel
 import SwarmStore
 import Testing
@@ -268,8 +269,8 @@ struct CommandLineTests {
         driver.type("<enter>")
         #expect(driver.takeEffects() == [.deployStack(id)])
         driver.pass(.seconds(1))
-        driver.send(.workProgress(id, ["Creating service shop_cache"], ended: nil))
-        driver.send(.workProgress(id, [], ended: .done))
+        driver.send(.run(id, .line("Creating service shop_cache", isWarning: false)))
+        driver.send(.run(id, .ended(.done)))
         #expect(driver.text.contains("Creating service shop_cache"))
         #expect(driver.text.contains("stack shop is deployed; Swarm now updates"))
         #expect(driver.text.contains("press enter to show the stack's services"))

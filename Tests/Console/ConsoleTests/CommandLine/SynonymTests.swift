@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import Localization
 import Operations
+import Procedures
 import SwarmModel
 import SwarmStore
 import Testing
@@ -57,8 +58,8 @@ struct SynonymTests {
         var driver = ConsoleDriver()
         driver.command("scale web=3 --wiat")
         let id = driver.model.operations.lastID
-        driver.send(.subcommand(id, .rejected("Unknown option '--wiat'")))
-        driver.send(.subcommand(id, .ended(64)))
+        driver.send(.run(id, .rejected("Unknown option '--wiat'")))
+        driver.send(.run(id, .ended(Outcome(.usage))))
         #expect(driver.prompt?.editor.text == "scale web=3 --wiat")
         #expect(driver.prompt?.error == "Unknown option '--wiat'")
         #expect(driver.model.surface == .dashboardServices)

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Localization
+import Procedures
 import SwarmModel
 import SwarmStore
 import Testing
@@ -134,9 +135,8 @@ struct GoldenScenarioTests {
             ])
             driver.send(.stackPlan(id, .success(plan)))
             driver.type("<enter><enter>")
-            driver.send(
-                .workProgress(id, ["Creating service shop_cache"], ended: .done)
-            )
+            driver.send(.run(id, .line("Creating service shop_cache", isWarning: false)))
+            driver.send(.run(id, .ended(.done)))
             driver.pass(.seconds(30))
         }
     }

@@ -1,3 +1,4 @@
+import Procedures
 import Basics
 import Cells
 import ClusterSession
@@ -83,7 +84,9 @@ struct ConsoleDriver {
     mutating func takeCommands() -> [ClusterCommand] {
         takeEffects().compactMap {
             if case .perform(let command, _) = $0 { return command.command }
-            if case .rollBack(let command, _, _) = $0 { return command.command }
+            if case .send(.command(let command, _, let specs), _) = $0, !specs.isEmpty {
+                return command.command
+            }
             return nil
         }
     }

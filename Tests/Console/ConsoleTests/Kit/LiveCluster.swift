@@ -1,3 +1,4 @@
+import Procedures
 import Agents
 import Basics
 import Cells
@@ -173,8 +174,7 @@ struct LiveCluster {
     private mutating func serve() {
         for effect in driver.takeEffects() {
             switch effect {
-            case .perform(let command, let id), .send(let command, _, let id),
-                .rollBack(let command, let id, _):
+            case .perform(let command, let id), .send(.command(let command, _, _), let id):
                 let result = Result { try perform(command) }
                     .mapError { $0 as? EngineError ?? EngineError(status: 500, message: "\($0)") }
                 driver.send(.outcome(id, result))

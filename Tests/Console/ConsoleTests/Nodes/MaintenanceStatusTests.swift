@@ -1,5 +1,6 @@
 import Basics
 import Cells
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -36,9 +37,9 @@ struct MaintenanceStatusTests {
             at: ClusterBuilder.epoch
         )
         plan.record(.running)
-        live.send(.subcommand(id, .maintenance(plan)))
-        let question = SubcommandQuestion(.nodeWork(try live.node("node4").id), "")
-        live.send(.subcommand(id, .question(question)))
+        live.send(.run(id, .maintenance(plan)))
+        let question = RunQuestion(.nodeWork(try live.node("node4").id), "")
+        live.send(.run(id, .question(question)))
     }
 
     /// Presses a key on the board, confirms its dialog, and returns the effects.
@@ -85,7 +86,7 @@ struct MaintenanceStatusTests {
         #expect(!live.driver.takeEffects().contains(.quit))
         #expect(live.text.contains("Operations depend on this console"))
         live.type("<esc>")
-        live.send(.subcommand(id, .ended(0)))
+        live.send(.run(id, .ended(Outcome(.done))))
         live.driver.command("q")
         #expect(live.driver.takeEffects().contains(.quit))
     }

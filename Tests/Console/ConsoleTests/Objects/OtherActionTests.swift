@@ -1,6 +1,7 @@
 import Basics
 import Cells
 import ClusterSession
+import Procedures
 import SwarmModel
 import SwarmStore
 import Testing
@@ -94,7 +95,9 @@ struct ObjectActionTests {
         #expect(driver.takeEffects() == [])
         driver.type("p<enter><enter>")
         let effects = driver.takeEffects()
-        #expect(effects == [.removeStack(name: "shop", OperationID(number: 1))])
+        #expect(
+            effects == [.run(AnyProcedure(RemoveStacks(previewed: "shop")), OperationID(number: 1))]
+        )
     }
 
     @Test func `enter on a stack shows its services`() {

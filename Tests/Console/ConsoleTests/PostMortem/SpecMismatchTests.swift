@@ -1,12 +1,12 @@
 import Basics
 import Localization
-@testable import Operations
 import SwarmModel
 import SwarmStore
 import Testing
 
-@testable import CLI
+@testable import Procedures
 @testable import Console
+@testable import Operations
 @testable import Reports
 
 struct SpecMismatchTests {

@@ -1,3 +1,4 @@
+import Procedures
 import Basics
 import Cells
 import ClusterSession
@@ -29,7 +30,7 @@ struct RegistryTests {
         guard effects.count == 1 else { return nil }
         return switch effects[0] {
         case .perform: RequestOptions()
-        case .send(_, let options, _): options
+        case .send(.command(_, let options, _), _): options
         default: nil
         }
     }

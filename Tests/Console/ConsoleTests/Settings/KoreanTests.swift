@@ -182,7 +182,7 @@ struct KoreanTests {
 
     @Test func `the catalog has no unused entries`() throws {
         var used = Set(KnownTaskError.all.flatMap(\.translationKeys))
-        for layer in ["Console", "Operations", "Training/Lessons", "CLI"] {
+        for layer in ["CLI", "Console", "Operations", "Procedures", "Reports", "Training/Lessons"] {
             let directory = Golden.root.appending(path: "Sources/\(layer)")
             let walk = FileManager.default.enumerator(
                 at: directory,

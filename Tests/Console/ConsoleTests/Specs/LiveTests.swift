@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Operations
+import Procedures
 import SwarmModel
 import SwarmStore
 import Testing
@@ -29,7 +30,8 @@ struct LiveTests {
         #expect(driver.takeEffects() == [])
         driver.type("<enter>")
         let version = try #require(demo.builder.store.service(demo.worker)?.meta.version)
-        guard case .changeSpec(let reference, version, edit, _)? = driver.takeEffects().first else {
+        guard case .send(.editedSpec(let reference, version, edit), _)? = driver.takeEffects().first
+        else {
             Issue.record("it was not sent")
             return
         }
@@ -171,7 +173,9 @@ struct LiveTests {
                 + "shop_db"
         )
         driver.type("<enter>")
-        guard case .rotateData(let rotation, _)? = driver.takeEffects().first else {
+        guard case .run(let procedure, _)? = driver.takeEffects().first,
+            let rotation = (procedure.base as? RotateData)?.rotation
+        else {
             Issue.record("nothing was rotated")
             return
         }

@@ -2,6 +2,8 @@ import Basics
 import ClusterSession
 import Localization
 import Operations
+import Procedures
+import Stacks
 import SwarmModel
 import Testing
 
@@ -90,9 +92,9 @@ struct StackPageTests {
         driver.type("<enter><enter>")
         driver.type("u")
         #expect(driver.text.contains("there is no partial deployment to revert"))
-        let error = EngineError(status: 400, message: "failed to create service s_a: no")
-        let made: [SafeText] = ["Creating network s_n", "Creating secret s_key"]
-        driver.send(.workProgress(id, [], ended: .partlyApplied(error, made: made)))
+        let made = ["Creating network s_n", "Creating secret s_key"]
+        let error = StackError.partial("failed to create service s_a: no", completed: made)
+        driver.send(.run(id, .ended(Outcome(error))))
         #expect(driver.text.contains("✗ failed to create service s_a: no"))
         #expect(driver.text.contains("u to revert the applied steps"))
         _ = driver.takeEffects()

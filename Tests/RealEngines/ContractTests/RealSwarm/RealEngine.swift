@@ -3,12 +3,14 @@ import ClusterSession
 import Compose
 import EngineClient
 import Foundation
+import Operations
 import ProgramKit
 import Stacks
-import Operations
-@testable import CLI
 import SwarmModel
 import Synchronization
+
+@testable import CLI
+@testable import Procedures
 
 /// A swarm of real dockerd instances, controlled by Docker and skep through its first manager.
 struct RealEngine {

@@ -1,0 +1,74 @@
+import ClusterSession
+package import Operations
+
+/// One verb, with its checks and waits, which the shell, the prompt, a key and a fix all run.
+///
+/// It admits the whole change and reports a preview, where a dry run ends. It then asks, sends and waits.
+package protocol Procedure: Sendable {
+    /// Whether it asks for confirmation itself, which spares a console the dry run.
+    var asksFirst: Bool { get }
+    /// The time that it gets to clean up after an interruption.
+    var shutdownTime: Duration { get }
+
+    func run(in context: RunContext) async throws -> Outcome
+}
+
+extension Procedure {
+    package var asksFirst: Bool { true }
+    package var shutdownTime: Duration { .usualShutdown }
+}
+
+extension Duration {
+    /// The time that canceled work gets to clean up and close the cluster.
+    package static let usualShutdown = seconds(5)
+}
+
+/// A procedure that a key starts on a page of its own.
+package protocol SubcommandProcedure: Procedure, Hashable {
+    /// The subcommand that does the same, to show to the user.
+    var arguments: [String] { get }
+}
+
+package struct AnyProcedure: Hashable, Sendable {
+    package let base: any Procedure & Hashable
+
+    package init(_ base: some Procedure & Hashable) { self.base = base }
+
+    package static func == (left: Self, right: Self) -> Bool {
+        AnyHashable(left.base) == AnyHashable(right.base)
+    }
+
+    package func hash(into hasher: inout Hasher) { base.hash(into: &hasher) }
+}
+
+/// The cluster and the front end of a procedure, and the options that all verbs share.
+package struct RunContext: Sendable {
+    package var wait: RolloutWait
+    package var accepted: [RiskAcceptance] = []
+    package var isDryRun = false
+
+    package init(_ wait: RolloutWait) { self.wait = wait }
+
+    var session: any ClusterSession { wait.session }
+    var progress: any FrontEnd { wait.progress }
+    var nodes: NodeRunner { NodeRunner(session: session, progress: progress) }
+
+    var selection: ServiceSelection {
+        get async { await ServiceSelection(in: session.snapshot().store, progress) }
+    }
+
+    /// Runs a procedure.
+    ///
+    /// In a console, nothing changes until the user has confirmed a preview.
+    package func run(_ procedure: any Procedure) async throws -> Outcome {
+        if let console = progress.console, console.needsConfirmation, !procedure.asksFirst {
+            var dryRun = self
+            dryRun.isDryRun = true
+            let preview = try await procedure.run(in: dryRun)
+            guard [.done, .changes].contains(preview.code) else { return preview }
+            try progress.print(preview)
+            try await progress.confirm("Run \(console.line)?")
+        }
+        return try await procedure.run(in: self)
+    }
+}

@@ -1,0 +1,67 @@
+import Basics
+import ClusterSession
+import NodeCalls
+import Reports
+import SwarmModel
+import SwarmStore
+
+/// Pulls an image on the nodes ahead of an update.
+package struct PullImage: Procedure {
+    private let image: String
+    private let service: String?
+    private let parallel: Int?
+
+    package init(_ image: String, for service: String?, parallel: Int?) {
+        (self.image, self.service, self.parallel) = (image, service, parallel)
+    }
+
+    package var asksFirst: Bool { false }
+
+    package func run(in context: RunContext) async throws -> Outcome {
+        let (session, progress) = (context.session, context.progress)
+        let store = await session.snapshot().store
+        let desired = try service.map { try ServiceSelection(in: store, progress).one($0) }
+        let imagePull = try ImagePullRequest(
+            image,
+            for: desired,
+            parallelism: parallel ?? ImagePullRequest.standardParallelism,
+            in: store
+        )
+        guard !imagePull.nodes.isEmpty else {
+            throw RunError("no available node can run a task that uses \(imagePull.image)")
+        }
+        if context.isDryRun {
+            let names = imagePull.nodes.compactMap { store.node($0)?.displayName }
+            progress.note("would pull \(imagePull.image) on \(names.joined(separator: ", "))")
+            return .done
+        }
+        let run = try await PullRunner(session: session, progress: progress).pull(imagePull)
+        return Outcome(run.isComplete ? .done : .failed, report: Self.response(run, in: store))
+    }
+
+    private static func response(_ run: PullRun, in store: Store) -> CommandReport {
+        var response = CommandReport(
+            schema: "skep.pull/1",
+            list: "Nodes",
+            titles: ["NODE", "IMAGE", ""]
+        )
+        response.facts = [.init(key: "Image", value: .string(run.imagePull.image))]
+        response.rows = run.imagePull.nodes.map { id in
+            let name = store.node(id)?.displayName ?? id.description
+            let (state, reason, color): (String, String, CommandReport.Color?) =
+                switch run.steps[id] {
+                case .there(isNew: true)?: ("pulled", "", .good)
+                case .there(isNew: false)?: ("present", "", .good)
+                case .passedOver(let reason)?: ("skipped", reason, .dim)
+                case .failed(let reason)?: ("failed", reason, .bad)
+                case nil, .pulling?, .byTask?: ("failed", "the pull did not finish", .bad)
+                }
+            return CommandReport.Row(
+                name: name,
+                json: ["Node": .string(name), "State": .string(state), "Reason": .string(reason)],
+                cells: [.init(name), .init(state, color), .init(reason)]
+            )
+        }
+        return response
+    }
+}
