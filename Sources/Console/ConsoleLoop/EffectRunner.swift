@@ -117,7 +117,12 @@ struct EffectRunner {
         case .stopDocker(let id): dockerLines.removeValue(forKey: id)?.task.cancel()
 
         case .run(let procedure, let id):
-            start(id) { [session] in await HostingConsole(session, on: $0).run(procedure.base) }
+            start(id) { [session] in
+                await HostingConsole(session, on: $0).run(
+                    procedure.base,
+                    accepting: procedure.accepted
+                )
+            }
         case .deployStack(let id):
             start(id) { [session, environment] in
                 await environment.deploy(id, in: HostingConsole(session, on: $0))

@@ -1,12 +1,12 @@
-import ClusterSession
-import Operations
+package import ClusterSession
+package import Operations
 import Reports
 import Scheduling
-import SwarmModel
+package import SwarmModel
 import SwarmStore
 
 /// Makes nodes available for new tasks.
-package struct ActivateNodes: Procedure {
+package struct ActivateNodes: Procedure, Hashable {
     private let names: [String]
 
     package init(_ names: [String]) { self.names = names }
@@ -19,12 +19,8 @@ package struct ActivateNodes: Procedure {
         var found: [Node] = []
         for name in names { found.append(try await nodes.node(called: name)) }
         let inactive = found.filter { $0.spec.availability != .active }
-        try ChangePlan(
-            inactive.map { $0.updating { $0.availability = .active } },
-            using: inactive.map { .availability($0.id) },
-            by: Requester(accepting: context.accepted),
-            in: await session.snapshot()
-        ).checked()
+        try await Self.plan(for: inactive, accepting: context.accepted, in: session.snapshot())
+            .checked()
         let watch = Self.watch(for: found, in: await session.snapshot())
         for node in found {
             if context.isDryRun {
@@ -45,6 +41,19 @@ package struct ActivateNodes: Procedure {
             inactive.allSatisfy { snapshot.store.node($0.id)?.meta.version != $0.meta.version }
         }
         return Outcome(reporting: try await context.wait.wait(for: watch))
+    }
+
+    package static func plan(
+        for nodes: [Node],
+        accepting accepted: [RiskAcceptance],
+        in snapshot: ClusterSnapshot
+    ) -> ChangePlan {
+        ChangePlan(
+            nodes.map { $0.updating { $0.availability = .active } },
+            using: nodes.map { .availability($0.id) },
+            by: Requester(accepting: accepted),
+            in: snapshot
+        )
     }
 
     /// Watches the services that get a task on the nodes: global ones, and those with a pending task.

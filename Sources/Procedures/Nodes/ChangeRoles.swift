@@ -29,9 +29,9 @@ package struct ChangeRoles: Procedure {
             let plan = try request.plan(in: snapshot, accepting: context.accepted).checked()
             for warning in plan.warnings { progress.warn(warning.message) }
         }
-        if context.isDryRun { return await check(found, context) ? .done : .failed }
+        if context.isDryRun { return await refusal(of: found, context) ?? .done }
         for node in found {
-            guard await check([node], context) else { return .failed }
+            if let refusal = await refusal(of: [node], context) { return refusal }
             try await nodes.update(node.id, .role(role), accepting: context.accepted)
             if !context.wait.isDetached || node.id != found.last?.id {
                 try await wait(for: node, context)
@@ -40,26 +40,27 @@ package struct ChangeRoles: Procedure {
         return .done
     }
 
-    /// Prints the expected result of changing the nodes in order, and returns whether to continue.
-    private func check(_ changed: [Node], _ context: RunContext) async -> Bool {
-        guard !changed.isEmpty else { return true }
+    /// Prints the expected result of changing the nodes in order, and returns why that must not happen.
+    private func refusal(of changed: [Node], _ context: RunContext) async -> Outcome? {
+        guard !changed.isEmpty else { return nil }
         let snapshot = await context.session.snapshot()
         let progress = context.progress
         if role == .worker,
             let (node, reason) = RoleChange.rejection(ofDemoting: changed, from: snapshot.managers)
         {
             progress.warn("skep: cannot change the role of \(node.displayName): \(reason)")
-            return false
+            return Outcome(refusing: ["\(node.displayName): \(reason)"])
         }
         let expected = await ExpectedResult(before: snapshot.store, progress) {
             () throws(EngineError) in
             try await context.session.rehearse(RoleChange(of: changed, to: role))
         }
-        guard let expected else { return !context.isDryRun }
+        guard let expected else { return context.isDryRun ? .failed : nil }
         let names = changed.map(\.displayName).joined(separator: ", ")
         progress.note("\(names): \(RoleChange.summary(of: expected.forecast))")
         for warning in expected.warnings { progress.warn("\(names): \(warning.message)") }
-        return !context.isDryRun || expected.forecast.rejections.isEmpty
+        let rejections = expected.forecast.rejections
+        return context.isDryRun && !rejections.isEmpty ? Outcome(refusing: rejections) : nil
     }
 
     private func wait(for node: Node, _ context: RunContext) async throws {

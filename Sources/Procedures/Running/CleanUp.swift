@@ -8,7 +8,7 @@ import SwarmModel
 import SwarmStore
 
 /// Removes the temporary changes that interrupted operations have left in the cluster.
-package struct CleanUp: Procedure {
+package struct CleanUp: Procedure, Hashable {
     private let records: RecordCleanup.Extent?
 
     package init(records: RecordCleanup.Extent?) { self.records = records }

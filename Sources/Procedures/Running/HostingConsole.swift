@@ -1,5 +1,6 @@
 import Basics
 package import ClusterSession
+package import Operations
 
 /// The console in which a procedure runs.
 package struct HostingConsole: FrontEnd {
@@ -19,14 +20,12 @@ package struct HostingConsole: FrontEnd {
     }
 
     /// Runs a procedure with the default options.
-    package func run(_ procedure: any Procedure) async -> Outcome {
-        do {
-            return try await RunContext(RolloutWait(session: session, progress: self)).run(
-                procedure
-            )
-        } catch {
-            return Outcome(error)
-        }
+    package func run(_ procedure: any Procedure, accepting accepted: [RiskAcceptance] = []) async
+        -> Outcome
+    {
+        var context = RunContext(RolloutWait(session: session, progress: self))
+        context.accepted = accepted
+        do { return try await context.run(procedure) } catch { return Outcome(error) }
     }
 
     var needsConfirmation: Bool { unconfirmed != nil && !channel.isConfirmed }

@@ -14,6 +14,8 @@ package struct Outcome: Sendable {
     /// The result as a table and as JSON, if the verb has a schema of its own.
     package var report: CommandReport?
     var nextStep: String?
+    /// Whether Swarm still carries out the change, which can therefore fail.
+    package var isDetached = false
     /// The error that has ended the procedure.
     package var error: String?
     /// Why skep has declined to make the change.
@@ -52,6 +54,7 @@ package struct Outcome: Sendable {
     /// Creates the outcome of a wait, without its table of services.
     package init(of result: RolloutResult) {
         code = result.outcome.end
+        isDetached = [.sent, .canary].contains(result.outcome)
         lines = result.reasons + result.notes
         if code == .timedOut, result.notes.isEmpty { lines.append("skep: timed out") }
     }

@@ -32,10 +32,15 @@ package protocol SubcommandProcedure: Procedure, Hashable {
 package struct AnyProcedure: Hashable, Sendable {
     package let base: any Procedure & Hashable
 
-    package init(_ base: some Procedure & Hashable) { self.base = base }
+    /// The risks that the user has accepted in its dialog.
+    package let accepted: [RiskAcceptance]
+
+    package init(_ base: some Procedure & Hashable, accepting accepted: [RiskAcceptance] = []) {
+        (self.base, self.accepted) = (base, accepted)
+    }
 
     package static func == (left: Self, right: Self) -> Bool {
-        AnyHashable(left.base) == AnyHashable(right.base)
+        AnyHashable(left.base) == AnyHashable(right.base) && left.accepted == right.accepted
     }
 
     package func hash(into hasher: inout Hasher) { base.hash(into: &hasher) }

@@ -1,7 +1,7 @@
 import Basics
 import ClusterSession
-import Operations
-import SwarmModel
+package import Operations
+package import SwarmModel
 import SwarmStore
 
 extension ClusterSession {
@@ -14,22 +14,16 @@ extension ClusterSession {
             guard let service = store.service(named: spec.name), service.hasUnfinishedUpdate else {
                 continue
             }
-            let (current, desired) = (service.userSpec.task, spec.withoutMarker.task)
-            let names = Set(desired.container.environment).subtracting(
-                current.container.environment
-            ).map { $0.prefix { $0 != "=" } }
+            let current = service.userSpec.task
             let failed = store.tasks(of: service.id).filter {
                 $0.hasFailed && $0.spec.value.runsSameContainers(as: current)
             }
-            guard !names.isEmpty,
+            guard spec.withoutMarker.task.container.environment != current.container.environment,
                 let task = failed.max(by: { $0.meta.createdAt < $1.meta.createdAt })
             else { continue }
             let log =
                 await FailureDetails.within(.seconds(5)) { await self.lastLines(of: task.id) } ?? []
-            let words = log.flatMap { $0.split { !$0.isLetter && !$0.isNumber && $0 != "_" } }
-            if names.contains(where: words.contains) {
-                accepted.append(RiskAcceptance(.release, name: service.name))
-            }
+            accepted += service.consent(toFix: spec, failingWith: log)
         }
         return accepted
     }
@@ -37,4 +31,14 @@ extension ClusterSession {
 
 extension Service {
     var hasUnfinishedUpdate: Bool { updateStatus?.state == .updating || UpdatePause.isPaused(self) }
+
+    /// Accepts the unfinished release if `spec` sets a variable that its log names.
+    package func consent(toFix spec: ServiceSpec, failingWith log: [String]) -> [RiskAcceptance] {
+        let added = Set(spec.withoutMarker.task.container.environment).subtracting(
+            userSpec.task.container.environment
+        )
+        let words = log.flatMap { $0.split { !$0.isLetter && !$0.isNumber && $0 != "_" } }
+        let isNamed = added.contains { entry in words.contains(entry.prefix { $0 != "=" }) }
+        return isNamed ? [RiskAcceptance(.release, name: name)] : []
+    }
 }

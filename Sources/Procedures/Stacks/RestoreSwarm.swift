@@ -31,7 +31,8 @@ package struct RestoreSwarm: Procedure {
         try progress.print(Self.report(of: plan, backup))
         guard plan.missing.isEmpty else {
             throw RunError(
-                "nothing was changed. First create: \(plan.missing.joined(separator: ", "))"
+                refusing:
+                    "nothing was changed. First create: \(plan.missing.joined(separator: ", "))"
             )
         }
         for refusal in plan.refusals { progress.warn("skep: \(refusal.message)") }

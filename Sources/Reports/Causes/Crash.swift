@@ -21,6 +21,7 @@ package struct Crash: Equatable, Sendable {
 
     /// The cause without credentials, or else the last line, or `nil` for an empty log.
     var line: String? { errors.line }
+    package var lines: [String] { errors.lines + [line].compactMap(\.self) }
     /// Whether the line is an error, and not only the last thing that the task has logged.
     package var endsWithError: Bool { !errors.lines.isEmpty }
     var known: KnownTaskError? { errors.known }

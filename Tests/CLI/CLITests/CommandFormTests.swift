@@ -30,6 +30,22 @@ struct CommandFormTests {
         #expect(try await strong.skep("what-if", "--all", "--exit-code").code == 0)
     }
 
+    @Test(arguments: ["drain node1", "demote node1", "deploy -c FILE shop"])
+    func `a refused change prints its reason as JSON`(line: String) async throws {
+        let swarm = try await ServedSwarm(nodes: 1, managers: 1)
+        let stack = "services: {web: {image: nginx, environment: {MODE: VALUE}}}"
+        let good = try swarm.write(stack, to: "good.yml")
+        let bad = try swarm.write(stack.replacing("VALUE", with: "'${UNSET}'"), to: "bad.yml")
+        try #require(try await swarm.skep("deploy", "-c", good, "shop").code == 0)
+
+        let words = line.split(separator: " ").map { $0 == "FILE" ? bad : String($0) }
+        let refused = try await swarm.skep(words + ["--format", "json"])
+        let report = try JSONValue(bytes: Array(refused.output.utf8))
+        #expect(refused.code == 1 && report["Outcome"] == "failed")
+        #expect(keys(report) == ["Schema", "Outcome", "Refusal", "Messages"])
+        #expect(report["Refusal"] != .null)
+    }
+
     @Test func `a stack file with too many replicas is rejected`() async throws {
         let swarm = try await ServedSwarm(nodes: 1, managers: 1)
         let file = try swarm.write(

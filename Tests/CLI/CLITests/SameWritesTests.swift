@@ -97,13 +97,14 @@ struct SameWritesTests {
         Verb(line: "label node3 a=1", keys: ("nodes", "La=1"), writes: ["update node3"]),
     ]
 
-    /// The console runs the shell's own code for these.
+    /// The keys and the prompt run the shell's own procedures for these.
     private static let shared = [
-        "maintenance", "operations cancel", "operations resume", "recover", "restore",
+        "cleanup", "deploy", "maintenance", "operations cancel", "operations resume", "recover",
+        "restore",
         "volume backup", "volume move", "volume restore",
     ]
     /// The console has its own code for these, which this test does not compare.
-    private static let uncompared = ["cleanup", "deploy", "prune", "pull", "rebalance"]
+    private static let uncompared = ["prune", "pull", "rebalance"]
 
     @Test func `every verb is listed`() {
         let missing = Subcommands.changing.filter { name in

@@ -70,8 +70,16 @@ extension TerminalSession {
     package func leave(isForced: Bool = false) throws {
         try type(isForced ? ":q!<enter>" : ":q<enter>")
         let question = "Quit and delete the demo cluster"
+        let busy = "Operations depend on this console"
         try wait(for: "the program's end, or its question") {
-            terminal.hasEnded() || $0.row(with: [question]) != nil
+            terminal.hasEnded() || $0.row(with: [question]) != nil || $0.contains(busy)
+        }
+        if !terminal.hasEnded(), picture.contains(busy) {
+            throw TerminalError.neverSeen(
+                what: "a clean end",
+                reason: "an operation is still running",
+                screen: picture.framed
+            )
         }
         if !terminal.hasEnded() { try type("y") }
         let ending = try waitForEnd()

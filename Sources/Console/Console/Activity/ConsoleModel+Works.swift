@@ -32,7 +32,10 @@ extension ConsoleModel {
     /// Logs the outcome, and shows it as a toast unless its page is open.
     mutating func finish(_ id: OperationID, _ outcome: Outcome, isShown: Bool = false) {
         let isStopped = outcome.code == .interrupted
-        operations.change(id) { ($0.left, $0.isStopped) = (outcome.skipped.map(\.safe), isStopped) }
+        operations.change(id) {
+            ($0.left, $0.isStopped) = (outcome.skipped.map(\.safe), isStopped)
+            $0.isAsynchronous = outcome.isDetached
+        }
         let unanswered = outcome.unanswered.map { localized("\($0): may have been applied") }
         let message = ((isStopped ? unanswered : outcome.failure) ?? "").safe
         let isDone = outcome.code == .done

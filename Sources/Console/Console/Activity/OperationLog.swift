@@ -40,7 +40,7 @@ struct Operation: Sendable {
     var isExternal = false
 
     /// Whether a successful response only means that Swarm has accepted the request.
-    var isOnlyAccepted: Bool { isAsynchronous || change?.isAsynchronous == true }
+    var isOnlyAccepted: Bool { isAsynchronous || !hasSteps && change?.isAsynchronous == true }
 }
 
 extension Change {
@@ -48,7 +48,7 @@ extension Change {
     var isAsynchronous: Bool {
         switch self {
         case .removeService: return false
-        case .deployStack, .rollBackStack, .role, .availability(_, .drain): return true
+        case .role, .availability(_, .drain): return true
         case .docker(let change):
             if case .deployStack = change.question { return true }
             return change.commands.contains { command in

@@ -23,7 +23,7 @@ extension ConsoleModel {
         case .remove(let name): return ask(.removeNode(try names.node(name).id))
         case .resume(let name): return resume(try claim(named: name), origin: origin)
         case .cancel(let name): return cancel(try claim(named: name), origin: origin)
-        case .cleanUp: return ask(.cleanup(nil))
+        case .cleanUp: return ask(.cleanup)
         case .readLogs(let name):
             return LogTarget([.service(try names.service(name).id)]).map { openLogs($0) } ?? []
         default:

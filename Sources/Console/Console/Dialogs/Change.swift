@@ -41,9 +41,8 @@ indirect enum Change: Hashable, Sendable {
     case chooseRollback(RollbackChecklist)
     /// Rolls back to Swarm's previous spec, as `docker service rollback` does.
     case swarmRollback(ServiceID)
-    /// Reverts the temporary spec changes (``ServiceMarker``) that interrupted operations left
-    /// behind, for one node or the whole cluster.
-    case cleanup(NodeID?)
+    /// Removes what interrupted operations have left behind.
+    case cleanup
     /// Changes the image in steps.
     case canary(ServiceID, RolloutOptions)
     /// Advances the canary of a service or stack.

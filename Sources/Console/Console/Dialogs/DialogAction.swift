@@ -1,6 +1,7 @@
 import ClusterSession
-import Reports
 import Operations
+import Procedures
+import Reports
 import SwarmModel
 import SwarmStore
 
@@ -33,6 +34,12 @@ extension DialogAction {
             else { return effects }
             return effects + model.showRollout(of: id)
         }
+    }
+
+    /// Creates the action that runs a procedure in the background, and accepts the plan's risks.
+    init(_ procedure: some Procedure & Hashable, plan: ChangePlan? = nil, forecast: ForecastPlan?) {
+        let call = AnyProcedure(procedure, accepting: plan?.refusals.map(\.override) ?? [])
+        self.init(plan: plan, forecast: forecast) { [.run(call, $0.record($1, hasSteps: true))] }
     }
 
     /// Creates the action that runs a subcommand, which makes its own plan and forecast.

@@ -66,9 +66,14 @@ extension DialogBuilder {
         }.uniqued()
     }
 
-    func plan(_ kind: ServiceRequest.Kind, of service: Service) -> ChangePlan {
+    func plan(
+        _ kind: ServiceRequest.Kind,
+        of service: Service,
+        accepting accepted: [RiskAcceptance] = []
+    ) -> ChangePlan {
         ServiceRequest(kind, of: service.id, by: cluster.owner).plan(
             in: cluster.snapshot,
+            accepting: accepted,
             inventories: cluster.inventories
         )
     }

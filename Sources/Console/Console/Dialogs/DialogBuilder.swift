@@ -99,7 +99,7 @@ struct DialogBuilder {
         case .canary(let id, let options): service(id) { canaryContents($0, options, input: input) }
         case .promote(let subject, let isFull): promoteContents(subject, isFull: isFull)
         case .abort(let subject): abortContents(subject)
-        case .cleanup(let node): cleanupContents(of: node)
+        case .cleanup: cleanupContents()
         case .removeService(let id): service(id) { removeContents($0) }
         case .flagged(let change, let flags): flaggedContents(change, flags, input: input)
         case .killContainer(let id): killContents(id)

@@ -74,10 +74,11 @@ extension DialogBuilder {
         let plan = ChangePlan(users.map { rotation.update(of: $0, to: id) }, in: cluster.snapshot)
         var rotation = rotation
         rotation.accepted = plan.refusals.map(\.override)
-        return DialogAction(plan: plan, forecast: .script(RotationRun.dryRun(of: rotation))) {
-            [rotation] in
-            [.run(AnyProcedure(RotateData(rotation)), $0.record($1, hasSteps: true))]
-        }
+        return DialogAction(
+            RotateData(rotation),
+            plan: plan,
+            forecast: .script(RotationRun.dryRun(of: rotation))
+        )
     }
 
     private func offer(

@@ -12,11 +12,6 @@ extension DialogBuilder {
         _ node: Node,
         _ availability: NodeAvailability
     ) -> DialogContent {
-        // Remove skep's temporary placement constraints too. Otherwise Swarm could stop tasks once
-        // the node is active.
-        if availability == .active, node.marker != nil {
-            return cleanupContents(of: node.id)
-        }
         let verb: LocalizedText =
             switch availability {
             case .active: "Activate"
@@ -29,7 +24,9 @@ extension DialogBuilder {
             verb: verb
         )
         contents.use(plan(.availability(availability), of: node))
-        if node.spec.availability == availability {
+        if availability == .active, node.marker != nil {
+            addCleanup(activating: node, to: &contents)
+        } else if node.spec.availability == availability {
             contents.rejection = "the node's availability is already \(availability.rawValue)"
             return contents
         }

@@ -120,7 +120,10 @@ extension DialogBuilder {
             }
             return contents
         }
-        contents.use(plan(.environment([edit]), of: service))
+        let log = cluster.crashes[service.id]?.lines ?? []
+        let specs = plan(.environment([edit]), of: service).commands.compactMap(\.spec)
+        let accepted = specs.flatMap { service.consent(toFix: $0, failingWith: log) }
+        contents.use(plan(.environment([edit]), of: service, accepting: accepted))
         if edit.value == nil {
             contents.docker = "docker service update --env-rm \(edit.name) \(service.name)"
         }

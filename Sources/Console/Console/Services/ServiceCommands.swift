@@ -104,7 +104,7 @@ enum ServiceCommands {
         },
         Command("cleanup", "remove leftover temporary changes from services and nodes") {
             model,
-            call throws(PromptError) in try model.ask(.cleanup(nil), call: call)
+            call throws(PromptError) in try model.ask(.cleanup, call: call)
         },
         onService(
             "rollout resume",

@@ -84,11 +84,10 @@ extension DialogBuilder {
         contents.confirmName = name
         let removals = store.services(of: .stack(name)).map { ClusterCommand.removeService($0.id) }
         contents.action = DialogAction(
+            RemoveStacks(previewed: name),
             plan: ChangePlan(removals, in: cluster.snapshot),
             forecast: ForecastPlan(removals)
-        ) {
-            [.run(AnyProcedure(RemoveStacks(previewed: name)), $0.record($1, hasSteps: true))]
-        }
+        )
         for line in text.lines { contents.addLine(line) }
         for line in text.kept { contents.warn(line) }
         contents.addLine("Volumes are kept.", .dim)

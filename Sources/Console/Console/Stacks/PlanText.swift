@@ -32,10 +32,11 @@ enum PlanText {
         }
         switch plan.end {
         case let end? where end.code == .done:
-            lines += [
-                Line(),
-                Line("stack \(plan.name) is deployed; Swarm now updates its tasks", .accent),
-            ]
+            let text: LocalizedText =
+                end.isDetached
+                ? "stack \(plan.name) is deployed; Swarm now updates its tasks"
+                : "stack \(plan.name) is deployed"
+            lines += [Line(), Line(text, .accent)]
         case let end? where end.code == .interrupted:
             lines += WorkText.rest(end.skipped.map(\.safe), end.unanswered?.safe) + [Line()]
             lines.append(Line("▲ stopped; the applied changes remain in effect", .warn))

@@ -123,8 +123,7 @@ extension ConsoleModel {
                 origin: plan.line,
                 subject: "stack \(plan.name)".safe,
                 docker: plan.call.docker.safe,
-                hasSteps: true,
-                isAsynchronous: true
+                hasSteps: true
             )
         )
         moveTextToEnd()

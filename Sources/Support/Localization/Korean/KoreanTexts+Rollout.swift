@@ -112,12 +112,12 @@ extension KoreanTexts {
             실행되기 전에 포기됨
         %@: update PAUSED
             %@: 업데이트 일시 중지됨
-        All temporary changes are removed.
-            임시 변경을 모두 제거했습니다.
         Clean up
             정리
         Remove temporary changes
             임시 변경 제거
+        Deletes the records of removed services, and the partial copies of failed volume moves.
+            삭제된 서비스의 기록과 실패한 볼륨 이동의 불완전한 사본을 삭제합니다.
         Restore the update config of %@
             %@의 업데이트 설정 복원
         Restores the original constraints and update config of service %@.
@@ -126,8 +126,6 @@ extension KoreanTexts {
             노드 %@의 가용성을 %@{으로} 되돌립니다.
         The update of %@ failed. Rolling back to %@.
             %@ 업데이트가 실패했습니다. 롤백 대상: %@
-        there are no leftover temporary changes
-            남아 있는 임시 변경이 없습니다
         The service has only one release. This reverts its last settings change:
             릴리스가 하나뿐입니다. 마지막 설정 변경을 되돌립니다:
         The service returns to %@:

@@ -116,6 +116,8 @@ extension KoreanTexts {
             %@{은} 남습니다. 스택 밖의 %@에서 사용 중입니다
         stack %@ is deployed; Swarm now updates its tasks
             스택 %@ 배포를 마쳤습니다. 이제 스웜이 태스크를 업데이트합니다
+        stack %@ is deployed
+            스택 %@ 배포 완료
         %@ %@ is unchanged; its rollback status is cleared
             %@ %@: 변경 없음, 롤백 상태를 지웁니다
         Export stack %@

@@ -272,7 +272,10 @@ struct CommandLineTests {
         driver.send(.run(id, .line("Creating service shop_cache", isWarning: false)))
         driver.send(.run(id, .ended(.done)))
         #expect(driver.text.contains("Creating service shop_cache"))
-        #expect(driver.text.contains("stack shop is deployed; Swarm now updates"))
+        #expect(
+            driver.text.contains("stack shop is deployed")
+                && !driver.text.contains("Swarm now updates")
+        )
         #expect(driver.text.contains("press enter to show the stack's services"))
         #expect(driver.text.contains("enter services"))
         #expect(!driver.text.contains("enter deploy"))

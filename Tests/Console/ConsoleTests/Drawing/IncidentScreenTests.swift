@@ -93,6 +93,17 @@ struct IncidentScreenTests {
         #expect(live.text.contains("F12 shop_web update paused"))
     }
 
+    @Test(arguments: [("DB_URL=a", false), ("OTHER=a", true)])
+    func `a variable that the log names needs no consent`(edit: String, needsConsent: Bool) throws {
+        var live = try cluster(.crashLoop)
+        let web = try live.service("shop_web").id
+        let task = try #require(live.store.tasks(of: web).last { $0.state == .failed })
+        let crash = Crash(of: task, log: ["ERROR no DB_URL"], at: live.driver.model.now)
+        live.driver.model.cluster?.crashes[web] = crash
+        _ = live.driver.model.ask(.environment(web), input: edit)
+        #expect(try #require(live.driver.dialog).contents.needsAcceptance == needsConsent)
+    }
+
     @Test func `recent failures show a log only for the node that it comes from`() throws {
         let live = try cluster(.crashLoop)
         let web = try live.service("shop_web")

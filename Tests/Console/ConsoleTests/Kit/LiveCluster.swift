@@ -170,14 +170,28 @@ struct LiveCluster {
         return try perform(rebased(admitted.command))
     }
 
+    private mutating func response(to command: AdmittedCommand) -> Result<
+        CommandOutcome, EngineError
+    > {
+        Result { try perform(command) }
+            .mapError { $0 as? EngineError ?? EngineError(status: 500, message: "\($0)") }
+    }
+
     /// Runs the console's pending effects.
     private mutating func serve() {
         for effect in driver.takeEffects() {
             switch effect {
             case .perform(let command, let id), .send(.command(let command, _, _), let id):
-                let result = Result { try perform(command) }
-                    .mapError { $0 as? EngineError ?? EngineError(status: 500, message: "\($0)") }
-                driver.send(.outcome(id, result))
+                driver.send(.outcome(id, response(to: command)))
+            case .run(let procedure, let id) where procedure.base is CleanUp:
+                // This driver cannot await the procedure, so it runs the procedure's operation.
+                var cleanup = OperationRunner(MarkerCleanup(store))
+                for _ in 0..<20 where !cleanup.isOver {
+                    for command in cleanup.step(snapshot) {
+                        cleanup.receive(response(to: command), now: world.now)
+                    }
+                }
+                driver.send(.run(id, .ended(.done)))
             case .forecast(let request, let id):
                 let forecast =
                     isAttached
