@@ -79,9 +79,9 @@ extension Measurement {
                     tag: 2
                 )
                 let start = ProcessUsage.childrenCPU
-                _ = try shell.time(subject.program, "deploy", "-c", file, "bench")
+                _ = try shell.time(subject.program, "deploy", "-d", "-c", file, "bench")
                 let deployed = ProcessUsage.childrenCPU
-                _ = try shell.time(subject.program, "rollout", "undo", "bench")
+                _ = try shell.time(subject.program, "rollout", "undo", "-d", "bench")
                 return (deploy: deployed - start, undo: ProcessUsage.childrenCPU - deployed)
             }
         }
@@ -122,7 +122,7 @@ extension Measurement {
             let files = try [2, 3].map {
                 try far.writeStack(services: count, replicas: replicasPerService, tag: $0)
             }
-            let own = try far.time(subject.program, "deploy", "-c", files[0], "bench")
+            let own = try far.time(subject.program, "deploy", "-d", "-c", files[0], "bench")
             let peer = try far.time(
                 docker ?? "",
                 "stack",
@@ -153,7 +153,7 @@ extension Measurement {
         defer { try? blocking { await stage.close() } }
         let shell = EngineShell(socket: stage.path, fixture: try ProgramFixture(subject))
         let file = try shell.writeStack(services: count, replicas: replicasPerService, tag: 1)
-        _ = try shell.time(subject.program, "deploy", "-c", file, "bench")
+        _ = try shell.time(subject.program, "deploy", "-d", "-c", file, "bench")
         let running = try blocking {
             await stage.host.skip(.seconds(120))
             return await stage.session.snapshot().store.taskTally.running

@@ -61,7 +61,7 @@ extension Measurement {
         let file = fixture.directory.appending(path: "day.yml")
         try dayStack.write(to: file, atomically: true, encoding: .utf8)
         let session = try fixture.startEmpty(nodes: 5)
-        try session.type(":deploy day.yml day<enter>")
+        try session.type(":deploy day.yml day -d<enter>")
         try session.see("day_restless")
         try session.type("<enter>")
         try session.see("[ Deploy ]")

@@ -92,7 +92,7 @@ extension Measurement {
         let file = fixture.directory.appending(path: "huge.yml")
         try hugeStack.write(to: file, atomically: true, encoding: .utf8)
         let session = try fixture.startEmpty(nodes: Extent.nodes(1_000))
-        try session.type(":deploy huge.yml huge<enter>")
+        try session.type(":deploy huge.yml huge -d<enter>")
         try session.see("huge_web")
         try session.type("<enter>")
         try session.see("[ Deploy ]")

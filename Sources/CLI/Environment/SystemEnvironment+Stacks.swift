@@ -26,17 +26,25 @@ extension SystemEnvironment {
             request.rollout.owner = .current()
             request.waits = !call.isDetached
             request = try await request.prepared(in: session)
-            let store = await session.snapshot().store
-            let plan = StackPlan(request, in: store)
+            var store = await session.snapshot().store
+            var plan = StackPlan(request, in: store)
+            // Docker's command has no --accept, so its dialog asks for the consent.
+            var risks: [Refusal] = []
+            while call.rollout.isVerbatim,
+                let refusal = plan.refusals.first,
+                !request.rollout.accepted.contains(refusal.override)
+            {
+                risks.append(refusal)
+                request.rollout.accepted.append(refusal.override)
+                request = try await request.prepared(in: session)
+                store = await session.snapshot().store
+                plan = StackPlan(request, in: store)
+            }
             request.expected = PlanIndex(of: request.name.text, in: store)
             if let rejection = plan.rejection, !rejection.hasReplacement { throw rejection }
             if plan.successors.isEmpty { remember(request, for: operation) }
-            return .success(
-                Self.text(
-                    of: plan,
-                    warnings: notes + stack.warnings(isOrdered: call.rollout.isOrdered)
-                )
-            )
+            let warnings = notes + stack.warnings(isOrdered: call.rollout.isOrdered)
+            return .success(Self.text(of: plan, warnings: warnings, risks: risks))
         } catch {
             return .failure(EngineError(status: 400, message: "\(error)"))
         }
@@ -67,7 +75,9 @@ extension SystemEnvironment {
         }
     }
 
-    private static func text(of plan: StackPlan, warnings: [String]) -> StackPlanText {
+    private static func text(of plan: StackPlan, warnings: [String], risks: [Refusal])
+        -> StackPlanText
+    {
         let complaints = warnings.map {
             StackPlanText.Line(.warning, LocalizedText(named: $0))
         }
@@ -78,7 +88,8 @@ extension SystemEnvironment {
         return StackPlanText(
             lines: complaints + notes + items,
             isEmpty: plan.isEmpty,
-            successors: plan.successors
+            successors: plan.successors,
+            risks: risks.map(\.reason)
         )
     }
 

@@ -81,7 +81,9 @@ struct ScriptRun {
         }
         let code = outcome.map { Self.end(of: $0) } ?? .failed
         if reportsOutcome, let output = progress.output, output.format != "table",
-            let messages = progress.unreported
+            let messages = progress.unreported,
+            // A template is written for the keys of a command that has worked.
+            progress.outcome?.error == nil || output.format.hasPrefix("json")
         {
             var outcome = progress.outcome ?? Outcome(code)
             outcome.code = code

@@ -36,7 +36,7 @@ package struct RestoreSwarm: Procedure {
             )
         }
         for refusal in plan.refusals { progress.warn("skep: \(refusal.message)") }
-        guard plan.refusals.isEmpty else { throw RunError("nothing was changed") }
+        guard plan.refusals.isEmpty else { throw RunError(refusing: "nothing was changed") }
         if context.isDryRun, backup.hasLostServices || !plan.stopped.isEmpty { return .failed }
         if context.isDryRun { return Outcome(plan.hasChanges ? .changes : .done) }
         try await session.writeGate.check()

@@ -262,7 +262,11 @@ extension EndToEndTests {
             if isEmpty { try skep.type("r") }
             try skep.see("press enter to confirm and deploy")
             try skep.type("<enter>")
-            try skep.agree(to: "Deploy")
+            // The notes deploy again while the previous update is still running.
+            try skep.see("[ Deploy")
+            try skep.agree(
+                to: skep.picture.contains("[ Deploy anyway ]") ? "Deploy anyway" : "Deploy"
+            )
             var isOutdated = false
             try skep.wait(for: "the result of the deployment") { screen in
                 isOutdated = screen.contains("press r to plan again")

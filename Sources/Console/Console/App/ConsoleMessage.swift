@@ -107,8 +107,16 @@ package struct StackPlanText: Hashable, Sendable {
     package var isEmpty: Bool
     /// New configs and secrets that would replace the ones whose files changed.
     package var successors: [String]
+    /// The risks that the user accepts by confirming the plan.
+    package var risks: [LocalizedText]
 
-    package init(lines: [Line], isEmpty: Bool = false, successors: [String] = []) {
+    package init(
+        lines: [Line],
+        isEmpty: Bool = false,
+        successors: [String] = [],
+        risks: [LocalizedText] = []
+    ) {
+        self.risks = risks
         self.lines = lines
         self.isEmpty = isEmpty
         self.successors = successors

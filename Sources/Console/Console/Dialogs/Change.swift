@@ -57,7 +57,7 @@ indirect enum Change: Hashable, Sendable {
     /// Removes a network, config, secret or volume.
     case removeObject(ObjectReference)
     case removeStack(String)
-    case deployStack(OperationID, StackCall)
+    case deployStack(OperationID, StackCall, risks: [LocalizedText])
     case rollBackStack(StackRollbackRequest)
     case createFromFile(FileObjectKind, name: String, path: String)
     case createNetwork(String)

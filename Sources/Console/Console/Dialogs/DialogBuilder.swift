@@ -105,7 +105,7 @@ struct DialogBuilder {
         case .killContainer(let id): killContents(id)
         case .removeObject(let reference): removeContents(reference)
         case .removeStack(let name): removeStackContents(name)
-        case .deployStack(let operation, let call): deployContents(operation, call)
+        case .deployStack(let id, let call, let risks): deployContents(id, call, risks: risks)
         case .rollBackStack(let request): rollbackContents(request)
         case .createFromFile(let kind, let name, let path):
             createContents(kind, name: name, path: path)

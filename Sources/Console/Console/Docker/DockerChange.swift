@@ -39,7 +39,7 @@ struct DockerChange: Hashable, Sendable {
     /// such key.
     func byKey(in store: Store) -> Change? {
         switch question {
-        case .deployStack(let call, _): .deployStack(run, call)
+        case .deployStack(let call, let plan): .deployStack(run, call, risks: plan.risks)
         case .removeStack(let name): .removeStack(name)
         case .changes: commands.count == 1 ? Change(sameAs: commands[0], in: store) : nil
         }

@@ -32,7 +32,7 @@ extension StackCall {
         self.input = input
         // Docker ignores the labels that declare a canary.
         rollout.steps = RolloutOptions.noCanary
-        rollout.protectsValues = false
+        rollout.isVerbatim = true
         isDetached = line.values("detach").isEmpty || line.isOn("detach")
     }
 }

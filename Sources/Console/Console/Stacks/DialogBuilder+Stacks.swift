@@ -9,13 +9,17 @@ import SwarmModel
 import SwarmStore
 
 extension DialogBuilder {
-    func deployContents(_ operation: OperationID, _ call: StackCall) -> DialogContent {
+    func deployContents(_ operation: OperationID, _ call: StackCall, risks: [LocalizedText])
+        -> DialogContent
+    {
         var contents = DialogContent(
             title: "Deploy stack \(call.name)",
             docker: call.docker,
             verb: "Deploy"
         )
         contents.addLine("The plan behind this dialog is applied one service at a time.")
+        for risk in risks { contents.warn(risk, isWorst: risk == risks.first) }
+        contents.needsAcceptance = !risks.isEmpty
         contents.action = DialogAction(forecast: .deployment(operation)) { model, _ in
             model.beginDeployment(operation)
         }

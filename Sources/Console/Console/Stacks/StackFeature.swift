@@ -66,7 +66,7 @@ extension ConsoleModel {
             toast(reason, .warning)
             return []
         }
-        return ask(.deployStack(id, plan.call), origin: plan.line)
+        return ask(.deployStack(id, plan.call, risks: plan.plan?.risks ?? []), origin: plan.line)
     }
 
     /// Opens the services of the planned stack.

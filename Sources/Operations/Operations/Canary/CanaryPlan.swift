@@ -146,8 +146,8 @@ package struct RolloutOptions: Hashable, Sendable {
     package var isAtomic = false
     /// Whether to take over from another deployment of the stack that is still running.
     package var isForced = false
-    /// Whether an unset variable must not replace a value, which docker allows.
-    package var protectsValues = true
+    /// Whether the user typed docker's command, which sends the file as it is.
+    package var isVerbatim = false
     /// The risks that the user has accepted.
     package var accepted: [RiskAcceptance] = []
     /// The process that deploys.

@@ -1,6 +1,6 @@
 import ClusterSession
 import Compose
-import Operations
+package import Operations
 package import SwarmModel
 package import SwarmStore
 
@@ -84,6 +84,16 @@ package struct StackPlan: Hashable, Sendable {
     package var rejection: StackError? {
         let all = items.compactMap(\.rejection)
         return all.first { !$0.hasReplacement } ?? all.first
+    }
+
+    /// The refusals that consent would lift.
+    package var refusals: [Refusal] {
+        items.compactMap { item in
+            switch item.change {
+            case .refused(.notAdmitted(let refusal)), .refused(.skipped(_, let refusal)): refusal
+            default: nil
+            }
+        }
     }
 
     /// The replacement names for configs and secrets whose files have changed.

@@ -51,7 +51,7 @@ extension StackSteps {
     private func emptiedValue(by step: Step, marked: ServiceSpec)
         -> StackError?
     {
-        guard request.rollout.protectsValues, case .change(let changes, _) = step.item.change,
+        guard !request.rollout.isVerbatim, case .change(let changes, _) = step.item.change,
             var current = store.service(named: marked.name)?.userSpec
         else { return nil }
         // The file has no digest.

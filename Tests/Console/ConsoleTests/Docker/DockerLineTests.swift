@@ -158,6 +158,18 @@ struct DockerLineTests {
         #expect(driver.takeEffects().contains(.confirmDocker(Self.id, agreed: [0])))
     }
 
+    @Test func `a stack deploy with a risk needs the button that accepts it`() {
+        var driver = Self.typed("docker stack deploy -c a.yml shop && docker stack ls")
+        let plan = StackPlanText(lines: [], risks: [LocalizedText(named: "web is still updating")])
+        driver.send(
+            .dockerAsks(Self.id, .deployStack(StackCall(files: ["a.yml"], name: "shop"), plan))
+        )
+        #expect(driver.text.contains("web is still updating"))
+        #expect(driver.text.contains("[ Deploy anyway ]"))
+        driver.type("<enter>")
+        #expect(!driver.takeEffects().contains(.confirmDocker(Self.id, agreed: [0])))
+    }
+
     @Test func `copies an action as a Docker command and lists it in the history once run`() {
         var driver = ConsoleDriver()
         driver.command("scale shop_web 4")

@@ -17,7 +17,9 @@ struct IncidentScreenTests {
     }
 
     /// Returns a cluster whose interesting services come last by name, while shop_api is updating.
-    private func cluster(_ incident: Incident, services: Int = 8) throws -> LiveCluster {
+    private func cluster(_ incident: Incident, services: Int = 8, parallelism: UInt64 = 0) throws
+        -> LiveCluster
+    {
         var live = try LiveCluster(managers: 3, workers: 2, size: Size(columns: 80, rows: 24))
         for number in 1...(services - 3) { try live.create("app\(number)") }
         let stack = [StackLabel.namespace: "shop"]
@@ -32,7 +34,7 @@ struct IncidentScreenTests {
         try live.create("shop_web", replicas: 2, image: "shop/web:v3") { spec in
             spec.labels = stack
             spec.update = UpdateConfig(
-                parallelism: 0,
+                parallelism: parallelism,
                 failureAction: incident == .rolledBack ? .rollback : .pause
             )
         }
@@ -95,7 +97,7 @@ struct IncidentScreenTests {
 
     @Test(arguments: [("DB_URL=a", false), ("OTHER=a", true)])
     func `a variable that the log names needs no consent`(edit: String, needsConsent: Bool) throws {
-        var live = try cluster(.crashLoop)
+        var live = try cluster(.crashLoop, parallelism: 1)
         let web = try live.service("shop_web").id
         let task = try #require(live.store.tasks(of: web).last { $0.state == .failed })
         let crash = Crash(of: task, log: ["ERROR no DB_URL"], at: live.driver.model.now)

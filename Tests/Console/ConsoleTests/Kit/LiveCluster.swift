@@ -183,7 +183,8 @@ struct LiveCluster {
             switch effect {
             case .perform(let command, let id), .send(.command(let command, _, _), let id):
                 driver.send(.outcome(id, response(to: command)))
-            case .run(let procedure, let id) where procedure.base is CleanUp:
+            case .run(let procedure, let id)
+            where procedure.base is CleanUp || procedure.base is ActivateNodes:
                 // This driver cannot await the procedure, so it runs the procedure's operation.
                 var cleanup = OperationRunner(MarkerCleanup(store))
                 for _ in 0..<20 where !cleanup.isOver {
