@@ -33,6 +33,7 @@ extension EndToEndTests {
             let skep = try Skep.quietCluster(in: home, size: .large)
             try skep.command("drain node4")
             try skep.agree(to: "Drain")
+            try skep.see("the node is drained")
             try skep.open("replicas")
             try skep.wait(for: "24 tasks that run") { screen in
                 let running = screen.tableLines.filter { $0.contains("● running") }
@@ -124,7 +125,7 @@ extension EndToEndTests {
             )
             try home.write("open-sesame-4711", to: "password.txt")
             let skep = try Skep.quietCluster(["--speed", "4"], in: home)
-            try skep.command("deploy \(file) vault")
+            try skep.command("deploy -d \(file) vault")
             try skep.see("vault_web")
             try skep.type("<enter>")
             try skep.agree(to: "Deploy")

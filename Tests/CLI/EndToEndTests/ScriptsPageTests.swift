@@ -109,7 +109,7 @@ extension EndToEndTests {
             )
             #expect(status.code == 1 && status.output == "shop_api done\nshop_web failed\n")
             let undo = try pipeline.run("skep rollout undo shop --wait -q")
-            #expect(undo.code == 0 && undo.output == "shop_api\nshop_web\n" && undo.errors.isEmpty)
+            #expect(undo.code == 0 && undo.output == "shop_web\n" && undo.errors.isEmpty)
             #expect(try pipeline.run("skep plan -c good.yml shop").code == 0)
             try pipeline.end()
         }
