@@ -59,7 +59,8 @@ struct UndoArguments: ParsableArguments {
 
     func run(in console: HostingConsole?) async throws {
         var undo = UndoRelease(name, to: to)
-        (undo.allAtOnce, undo.isStack) = (allAtOnce, isStack)
+        undo.allAtOnce = allAtOnce
+        undo.isStack = isStack
         try await options.run(undo, in: console, sendsLogin: registryAuth.isSet)
     }
 }

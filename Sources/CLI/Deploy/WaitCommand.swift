@@ -75,7 +75,8 @@ struct WaitOptions: ParsableArguments {
 
     func wait(in session: any ClusterSession, _ progress: ProgressLine) -> RolloutWait {
         var wait = RolloutWait(session: session, progress: progress)
-        (wait.timeout, wait.endsWhenIdle) = (timeout, timeout == nil)
+        wait.timeout = timeout
+        wait.endsWhenIdle = timeout == nil
         wait.allowsNoEligibleNode = eligibility.allowNoEligibleNode
         return wait
     }

@@ -154,8 +154,10 @@ struct MaintenanceCommand: ScriptCommand {
     var procedure: RunMaintenance {
         var maintenance = RunMaintenance(forget ? .forget : resume ? .resume : .start(parts.names))
         maintenance.command = parts.command
-        (maintenance.skipsCommand, maintenance.skipsNode) = (skipsCommand, skipsNode)
-        (maintenance.accepted, maintenance.stoppedInPlace) = (drainOptions.accept, stoppedInPlace)
+        maintenance.skipsCommand = skipsCommand
+        maintenance.skipsNode = skipsNode
+        maintenance.accepted = drainOptions.accept
+        maintenance.stoppedInPlace = stoppedInPlace
         maintenance.parallelism = drainsPlainly ? 0 : drainOptions.parallel
         maintenance.expectedVersion = expectedVersion
         maintenance.nodeTimeout = timeLimit?.duration

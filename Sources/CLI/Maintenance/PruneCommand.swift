@@ -46,7 +46,8 @@ struct PruneCommand: ScriptCommand {
 
     func run(in console: HostingConsole?) async throws {
         var prune = PruneNodes(node.name, volumes: volumes)
-        (prune.parallel, prune.isConfirmed) = (parallel, change.yes.isSet || force)
+        prune.parallel = parallel
+        prune.isConfirmed = change.yes.isSet || force
         try await change.run(prune, in: console)
     }
 }

@@ -75,8 +75,10 @@ struct RecoverCommand: ScriptCommand {
             return try await run.run { [run] in try await survey($0, run.progress) }
         }
         var recovery = ForceNewCluster(on: survivor)
-        (recovery.confirm, recovery.isConfirmed) = (confirm, change.yes.isSet || force)
-        (recovery.listenAddress, recovery.dataPathAddress) = (listenAddr, dataPathAddr)
+        recovery.confirm = confirm
+        recovery.isConfirmed = change.yes.isSet || force
+        recovery.listenAddress = listenAddr
+        recovery.dataPathAddress = dataPathAddr
         try await run.perform(recovery, isDryRun: change.isDryRun)
     }
 

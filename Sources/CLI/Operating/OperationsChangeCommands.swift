@@ -30,7 +30,8 @@ struct OperationsResumeCommand: ScriptCommand {
 
     var procedure: ResumeOperation {
         var resume = ResumeOperation(operation.name)
-        (resume.gates, resume.command) = (gates.gates, command)
+        resume.gates = gates.gates
+        resume.command = command
         return resume
     }
 

@@ -92,7 +92,8 @@ struct NodeOptions<Waiting: WaitingOption>: ParsableArguments {
             var context = RunContext(
                 RolloutWait(session: session, progress: progress).following(waiting)
             )
-            (context.accepted, context.isDryRun) = (accepted, isDryRun)
+            context.accepted = accepted
+            context.isDryRun = isDryRun
             context.wait.endsWhenIdle = timeout == nil
             context.wait.sendsRegistryAuth = sendsLogin
             func finish(_: ProbeRun?) async throws -> SkepExitCode {
@@ -124,7 +125,8 @@ struct UpdateOptions: ParsableArguments {
         try detaching.reject(with: ["--probe": probe?.url != nil])
         try await waiting.run(on: target, ProgressLine(output, in: console), probe) { wait in
             var context = RunContext(wait.following(detaching))
-            (context.accepted, context.isDryRun) = (risks.accept, dryRun.isSet)
+            context.accepted = risks.accept
+            context.isDryRun = dryRun.isSet
             context.wait.sendsRegistryAuth = sendsLogin
             return try await context.run(procedure)
         }

@@ -52,7 +52,8 @@ struct VolumeBackupCommand: ScriptCommand {
 
     var procedure: BackUpVolume {
         var backup = BackUpVolume(volume, on: node.name, to: output, keepsExisting: keepsExisting)
-        (backup.live, backup.isConfirmed) = (live, change.yes.isSet)
+        backup.live = live
+        backup.isConfirmed = change.yes.isSet
         return backup
     }
 

@@ -79,7 +79,8 @@ struct VolumeMoveCommand: ScriptCommand {
 
     var procedure: MoveVolume {
         var move = MoveVolume(volume, from: from, to: to)
-        (move.ignoresBinds, move.isConfirmed) = (ignoresBinds, change.yes.isSet || force)
+        move.ignoresBinds = ignoresBinds
+        move.isConfirmed = change.yes.isSet || force
         return move
     }
 

@@ -43,7 +43,8 @@ struct VolumeRestoreCommand: ScriptCommand {
 
     var procedure: RestoreVolume {
         var restore = RestoreVolume(volume, on: node.name, from: file, replace: replace)
-        (restore.directory, restore.isConfirmed) = (directory, change.yes.isSet)
+        restore.directory = directory
+        restore.isConfirmed = change.yes.isSet
         return restore
     }
 

@@ -39,7 +39,8 @@ package struct Assignment<Value: Hashable & Sendable>: Hashable, Sendable {
     package let value: Value
 
     package init(_ value: Value, to service: String) {
-        (self.service, self.value) = (service, value)
+        self.service = service
+        self.value = value
     }
 
     fileprivate init(_ word: String, _ form: String, read: (String) -> Value?) throws {

@@ -18,7 +18,10 @@ package final class StateRecord<Value: Codable & Sendable>: Sendable {
     private let lock: Int32?
 
     /// Opens a record that lasts only as long as this process.
-    package init(inMemory name: String) { (path, lock) = (name, nil) }
+    package init(inMemory name: String) {
+        path = name
+        lock = nil
+    }
 
     /// Locks the file for this process.
     ///

@@ -10,7 +10,10 @@ package struct ChangeRoles: Procedure {
     private let names: [String]
     private let role: NodeRole
 
-    package init(of names: [String], to role: NodeRole) { (self.names, self.role) = (names, role) }
+    package init(of names: [String], to role: NodeRole) {
+        self.names = names
+        self.role = role
+    }
 
     package var asksFirst: Bool { false }
 

@@ -12,7 +12,8 @@ package struct NodeRunner: Sendable {
     let progress: any FrontEnd
 
     package init(session: any ClusterSession, progress: any FrontEnd) {
-        (self.session, self.progress) = (session, progress)
+        self.session = session
+        self.progress = progress
     }
 
     /// Looks up a node in the current snapshot.

@@ -20,8 +20,10 @@ package struct ChildCommand: Sendable {
         input: [UInt8]? = nil,
         limit: Duration? = nil
     ) {
-        (self.arguments, self.variables) = (arguments, variables)
-        (self.input, self.limit) = (input, limit)
+        self.arguments = arguments
+        self.variables = variables
+        self.input = input
+        self.limit = limit
     }
 
     private static let pause = Duration.milliseconds(50)

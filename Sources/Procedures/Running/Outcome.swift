@@ -35,7 +35,8 @@ package struct Outcome: Sendable {
         switch error {
         case StackError.stopped(let left, let unanswered):
             code = .interrupted
-            (skipped, self.unanswered) = (left, unanswered)
+            skipped = left
+            self.unanswered = unanswered
         case is CancellationError: code = .interrupted
         default:
             code = error is WaitTimeout ? .timedOut : .failed

@@ -36,7 +36,8 @@ package struct AnyProcedure: Hashable, Sendable {
     package let accepted: [RiskAcceptance]
 
     package init(_ base: some Procedure & Hashable, accepting accepted: [RiskAcceptance] = []) {
-        (self.base, self.accepted) = (base, accepted)
+        self.base = base
+        self.accepted = accepted
     }
 
     package static func == (left: Self, right: Self) -> Bool {

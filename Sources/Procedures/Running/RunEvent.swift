@@ -32,7 +32,10 @@ package struct RunQuestion: Hashable, Sendable {
     package let kind: Kind
     package let text: String
 
-    package init(_ kind: Kind, _ text: String) { (self.kind, self.text) = (kind, text) }
+    package init(_ kind: Kind, _ text: String) {
+        self.kind = kind
+        self.text = text
+    }
 }
 
 package enum RunInput: Hashable, Sendable {

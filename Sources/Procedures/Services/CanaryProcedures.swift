@@ -8,7 +8,10 @@ package struct PromoteCanary: Procedure {
     private let name: String
     private let isFull: Bool
 
-    package init(_ name: String, isFull: Bool) { (self.name, self.isFull) = (name, isFull) }
+    package init(_ name: String, isFull: Bool) {
+        self.name = name
+        self.isFull = isFull
+    }
 
     package func run(in context: RunContext) async throws -> Outcome {
         var context = context

@@ -23,7 +23,8 @@ package struct SetEnvironment: Procedure {
     private let variables: [KeyEdit]
 
     package init(of service: String, _ variables: [KeyEdit]) {
-        (self.service, self.variables) = (service, variables)
+        self.service = service
+        self.variables = variables
     }
 
     package func run(in context: RunContext) async throws -> Outcome {

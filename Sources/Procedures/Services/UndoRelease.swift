@@ -11,7 +11,10 @@ package struct UndoRelease: Procedure {
     /// Selects the stack if a service has the same name.
     package var isStack = false
 
-    package init(_ name: String, to: Int?) { (self.name, self.to) = (name, to) }
+    package init(_ name: String, to: Int?) {
+        self.name = name
+        self.to = to
+    }
 
     package func run(in context: RunContext) async throws -> Outcome {
         guard let service = try service(in: await context.session.snapshot(), context.progress)

@@ -11,10 +11,14 @@ package struct Deploy: Procedure {
     private var isPreviewed = false
 
     package init(_ request: StackRequest, pullsFirst: Bool) {
-        (self.request, self.pullsFirst) = (request, pullsFirst)
+        self.request = request
+        self.pullsFirst = pullsFirst
     }
 
-    package init(previewed request: StackRequest) { (self.request, isPreviewed) = (request, true) }
+    package init(previewed request: StackRequest) {
+        self.request = request
+        isPreviewed = true
+    }
 
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress, stack) = (context.session, context.progress, request.name.text)
@@ -58,7 +62,8 @@ package struct PlanDeployment: Procedure {
     private let hasForecast: Bool
 
     package init(_ request: StackRequest, hasForecast: Bool) {
-        (self.request, self.hasForecast) = (request, hasForecast)
+        self.request = request
+        self.hasForecast = hasForecast
     }
 
     package func run(in context: RunContext) async throws -> Outcome {

@@ -19,10 +19,14 @@ package struct RemoveStacks: Procedure, Hashable {
     private var isPreviewed = false
 
     package init(_ names: [String], asks: Bool) {
-        (self.names, self.asks) = (names.uniqued(), asks)
+        self.names = names.uniqued()
+        self.asks = asks
     }
 
-    package init(previewed name: String) { (names, isPreviewed) = ([name], true) }
+    package init(previewed name: String) {
+        names = [name]
+        isPreviewed = true
+    }
 
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress) = (context.session, context.progress)

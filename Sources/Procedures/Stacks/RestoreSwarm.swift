@@ -12,7 +12,9 @@ package struct RestoreSwarm: Procedure {
     private let file: String
 
     package init(_ backup: SwarmBackup, _ options: RestorePlan.Options, from file: String) {
-        (self.backup, self.options, self.file) = (backup, options, file)
+        self.backup = backup
+        self.options = options
+        self.file = file
     }
 
     package func run(in context: RunContext) async throws -> Outcome {

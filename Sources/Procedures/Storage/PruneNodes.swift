@@ -12,7 +12,10 @@ package struct PruneNodes: Procedure {
     package var parallel: Int?
     package var isConfirmed = false
 
-    package init(_ node: String?, volumes: [String]) { (self.node, self.volumes) = (node, volumes) }
+    package init(_ node: String?, volumes: [String]) {
+        self.node = node
+        self.volumes = volumes
+    }
 
     package var asksFirst: Bool { !isConfirmed }
 

@@ -12,7 +12,9 @@ package struct PullImage: Procedure {
     private let parallel: Int?
 
     package init(_ image: String, for service: String?, parallel: Int?) {
-        (self.image, self.service, self.parallel) = (image, service, parallel)
+        self.image = image
+        self.service = service
+        self.parallel = parallel
     }
 
     package var asksFirst: Bool { false }

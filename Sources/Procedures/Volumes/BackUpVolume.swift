@@ -21,8 +21,10 @@ package struct BackUpVolume: VolumeProcedure {
     package var isConfirmed = false
 
     package init(_ volume: String, on node: String?, to output: String, keepsExisting: Bool) {
-        (self.volume, self.node) = (volume, node)
-        (self.output, self.keepsExisting) = (output, keepsExisting)
+        self.volume = volume
+        self.node = node
+        self.output = output
+        self.keepsExisting = keepsExisting
     }
 
     package var arguments: [String] {

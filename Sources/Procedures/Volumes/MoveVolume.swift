@@ -12,7 +12,9 @@ package struct MoveVolume: VolumeProcedure {
     package var isConfirmed = false
 
     package init(_ volume: String, from: String?, to: String?) {
-        (self.volume, self.from, self.to) = (volume, from, to)
+        self.volume = volume
+        self.from = from
+        self.to = to
     }
 
     package var asksFirst: Bool { to != nil && !isConfirmed }

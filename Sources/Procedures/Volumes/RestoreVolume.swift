@@ -16,8 +16,10 @@ package struct RestoreVolume: VolumeProcedure {
     package var isConfirmed = false
 
     package init(_ volume: String, on node: String?, from file: String, replace: Bool) {
-        (self.volume, self.node) = (volume, node)
-        (self.file, self.replace) = (file, replace)
+        self.volume = volume
+        self.node = node
+        self.file = file
+        self.replace = replace
     }
 
     package var arguments: [String] {

@@ -243,7 +243,8 @@ extension Release {
             isInterrupted = true
             if outcome != .failed { outcome = .incomplete }
         } else if replicas != 0, isInterrupted == true {
-            (isInterrupted, outcome) = (nil, .inProgress)
+            isInterrupted = nil
+            outcome = .inProgress
         }
     }
 }
