@@ -129,7 +129,12 @@ struct ComparisonRun {
             || !before.services.allSatisfy(before.hasAllReplicas)
         var response = try perform(action, commands, mayStall: mayStall)
         state = try cluster.withEngine { try cluster.settledState(of: stack) }
-        let outcome = ObservedOutcome(action: action, before: before, after: state, target: commands.target)
+        let outcome = ObservedOutcome(
+            action: action,
+            before: before,
+            after: state,
+            target: commands.target
+        )
         if mayStall, response?.code == 124, outcome.isSuccess == true {
             // The short timeout expired before the cluster converged.
             response = try cluster.skep(["wait", commands.target] + timeout)
@@ -206,8 +211,13 @@ struct ComparisonRun {
                 console.look(within: .zero)
                 let after = try? ObservedCluster(stack: stack, at: cluster.engine)
                 return after.flatMap {
-                    ObservedOutcome(action: action, before: before, after: $0, target: commands.target)
-                        .isApplied ? () : nil
+                    ObservedOutcome(
+                        action: action,
+                        before: before,
+                        after: $0,
+                        target: commands.target
+                    )
+                    .isApplied ? () : nil
                 }
             }
         }
