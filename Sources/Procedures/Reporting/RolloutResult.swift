@@ -47,6 +47,8 @@ package struct RolloutResult: Sendable {
     var isRolledBack = false
     /// Lines to print after the reasons.
     var notes: [String] = []
+    /// Why skep has left some services out.
+    private var refusal: String?
 
     init(outcome: Outcome, services: [ServiceWatch], snapshot: ClusterSnapshot) {
         self.outcome = outcome
@@ -57,9 +59,11 @@ package struct RolloutResult: Sendable {
 
     /// Returns the result of a command that has left out some services, with a message for each.
     func skipping(_ messages: [String]) -> Self {
+        guard !messages.isEmpty else { return self }
         var result = self
         result.notes += messages.map { "skep: \($0)" }
-        if !messages.isEmpty, outcome.end == .done { result.outcome = .failed }
+        result.refusal = messages.joined(separator: "; ")
+        if outcome.end == .done { result.outcome = .failed }
         return result
     }
 
@@ -114,7 +118,10 @@ package struct RolloutResult: Sendable {
             list: "Services",
             titles: ["SERVICE", "STATE", "TASKS", "IMAGE"]
         )
-        response.facts = [.init(key: "Outcome", value: .string(outcome.rawValue))]
+        response.facts = [
+            .init(key: "Outcome", value: .string(outcome.rawValue)),
+            .init(key: "Refusal", value: refusal.map { .string($0) } ?? .null),
+        ]
         if let probe { response.facts.append(.init(key: "Probe", value: probe)) }
         if isRolledBack { response.facts.append(.init(key: "RolledBack", value: true)) }
         response.rows = services.map(row)

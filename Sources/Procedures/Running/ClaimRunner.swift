@@ -251,7 +251,7 @@ struct ClaimRunner: Sendable {
             claim.state == .running && [.running, .returning].contains(stop.step)
         guard !isCommandRunning, node.status.state == .ready else {
             progress.warn(
-                "\(node.displayName) stays drained, because it may be restarting. When it is back, run skep activate \(node.id), and then skep cleanup."
+                "\(node.displayName) stays drained, because it may be restarting. When it is back, run skep activate \(store.argument(for: node.id)), and then skep cleanup."
             )
             return .done
         }

@@ -155,13 +155,11 @@ struct RefusalTests {
             for line in ["skep restart s", "WEB=crash COMMIT=b ORDER=start-first \(Self.deploy)"] {
                 let index = "skep plan -c s.yml s -q"
                 let before = try pipeline.run(index).output
-                for option in ["--dry-run", "--wait"] {
-                    let result = try pipeline.run("\(line) \(option) 2>&1")
-                    #expect(
-                        result.code == 1 && result.output.contains("s_web is skipped"),
-                        "\(line)"
-                    )
-                }
+                let dryRun = try pipeline.run("\(line) --dry-run 2>&1")
+                #expect(dryRun.code == 1 && dryRun.output.contains("s_web is skipped"), "\(line)")
+                let result = try pipeline.run("\(line) --format json")
+                #expect(result.code == 1 && result.errors.contains("s_web is skipped"), "\(line)")
+                #expect(result.output.contains(/"Refusal": ?"[^"]*s_web is skipped/), "\(line)")
                 #expect(try pipeline.run(index).output != before)
             }
             let refused = try pipeline.run("WEB=crash COMMIT=b \(Self.deploy) --atomic")

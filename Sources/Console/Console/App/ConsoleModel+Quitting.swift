@@ -68,7 +68,7 @@ extension DialogBuilder {
         for line in work { contents.warn(line) }
         if !work.isEmpty {
             contents.addLine(
-                "They stop halfway if you quit. Any skep can resume or cancel them with :operations or skep operations."
+                "They stop halfway if you quit. To finish one later, resume it in :operations or repeat its command."
             )
         }
         contents.needsAcceptance = true

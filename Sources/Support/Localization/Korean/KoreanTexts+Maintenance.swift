@@ -76,8 +76,8 @@ extension KoreanTexts {
             이 콘솔에 의존하는 작업이 있습니다
         Stopping operations before skep exits
             skep을 종료하기 전에 작업을 중지하는 중입니다
-        They stop halfway if you quit. Any skep can resume or cancel them with :operations or skep operations.
-            종료하면 작업이 도중에 멈춥니다. 어느 skep에서든 :operations나 skep operations로 재개하거나 취소할 수 있습니다.
+        They stop halfway if you quit. To finish one later, resume it in :operations or repeat its command.
+            종료하면 작업이 도중에 멈춥니다. 나중에 마치려면 :operations에서 재개하거나 같은 명령을 다시 실행하세요.
         the last request is still in progress
             마지막 요청을 아직 처리 중입니다
         %@ is running this maintenance

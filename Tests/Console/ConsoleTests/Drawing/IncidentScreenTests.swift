@@ -17,7 +17,7 @@ struct IncidentScreenTests {
     }
 
     /// Returns a cluster whose interesting services come last by name, while shop_api is updating.
-    private func cluster(_ incident: Incident, services: Int = 8, parallelism: UInt64 = 0) throws
+    private func cluster(_ incident: Incident, services: Int = 8, keepsOldTask: Bool = false) throws
         -> LiveCluster
     {
         var live = try LiveCluster(managers: 3, workers: 2, size: Size(columns: 80, rows: 24))
@@ -34,7 +34,8 @@ struct IncidentScreenTests {
         try live.create("shop_web", replicas: 2, image: "shop/web:v3") { spec in
             spec.labels = stack
             spec.update = UpdateConfig(
-                parallelism: parallelism,
+                parallelism: keepsOldTask ? 1 : 0,
+                delay: .seconds(keepsOldTask ? 20 : 0),
                 failureAction: incident == .rolledBack ? .rollback : .pause
             )
         }
@@ -97,7 +98,7 @@ struct IncidentScreenTests {
 
     @Test(arguments: [("DB_URL=a", false), ("OTHER=a", true)])
     func `a variable that the log names needs no consent`(edit: String, needsConsent: Bool) throws {
-        var live = try cluster(.crashLoop, parallelism: 1)
+        var live = try cluster(.crashLoop, keepsOldTask: true)
         let web = try live.service("shop_web").id
         let task = try #require(live.store.tasks(of: web).last { $0.state == .failed })
         let crash = Crash(of: task, log: ["ERROR no DB_URL"], at: live.driver.model.now)

@@ -177,20 +177,31 @@ struct LiveCluster {
             .mapError { $0 as? EngineError ?? EngineError(status: 500, message: "\($0)") }
     }
 
+    private mutating func finish(_ cleanup: MarkerCleanup) {
+        var runner = OperationRunner(cleanup)
+        for _ in 0..<20 where !runner.isOver {
+            for command in runner.step(snapshot) {
+                runner.receive(response(to: command), now: world.now)
+            }
+        }
+    }
+
     /// Runs the console's pending effects.
     private mutating func serve() {
         for effect in driver.takeEffects() {
             switch effect {
             case .perform(let command, let id), .send(.command(let command, _, _), let id):
                 driver.send(.outcome(id, response(to: command)))
-            case .run(let procedure, let id)
-            where procedure.base is CleanUp || procedure.base is ActivateNodes:
-                // This driver cannot await the procedure, so it runs the procedure's operation.
-                var cleanup = OperationRunner(MarkerCleanup(store))
-                for _ in 0..<20 where !cleanup.isOver {
-                    for command in cleanup.step(snapshot) {
-                        cleanup.receive(response(to: command), now: world.now)
-                    }
+            // This driver cannot await a procedure, so it runs the procedure's operation and plan.
+            case .run(let procedure, let id) where procedure.base is CleanUp:
+                finish(MarkerCleanup(store))
+                driver.send(.run(id, .ended(.done)))
+            case .run(let procedure, let id) where procedure.base is ActivateNodes:
+                for node in store.nodes
+                where procedure == AnyProcedure(ActivateNodes([store.argument(for: node.id)])) {
+                    finish(MarkerCleanup(of: node, in: store))
+                    let plan = NodeRequest(.availability(.active), of: node.id).plan(in: snapshot)
+                    for command in plan.commands { _ = response(to: command) }
                 }
                 driver.send(.run(id, .ended(.done)))
             case .forecast(let request, let id):
