@@ -201,7 +201,7 @@ struct LiveCluster {
                 where procedure == AnyProcedure(ActivateNodes([store.argument(for: node.id)])) {
                     finish(MarkerCleanup(of: node, in: store))
                     let plan = NodeRequest(.availability(.active), of: node.id).plan(in: snapshot)
-                    for command in plan.commands { _ = response(to: command) }
+                    for command in plan.commands { _ = try? perform(command) }
                 }
                 driver.send(.run(id, .ended(.done)))
             case .forecast(let request, let id):
