@@ -75,7 +75,7 @@ struct ComparisonRun {
             return Commands(target: name, console: "image \(name) \(service.image(on: cluster))")
         case .forceUpdate(let service):
             let name = "\(stack)_\(service.name)"
-            return Commands(target: name, console: "update \(name)")
+            return Commands(target: name, console: "restart \(name)")
         case .rollback(let service):
             let name = "\(stack)_\(service.name)"
             let shell = ["rollout", "undo", name]
