@@ -89,7 +89,7 @@ extension LabTests {
         let format = "{{json .Spec.TaskTemplate.ContainerSpec.Env}}"
         #expect(lab.lines("m1", "service", "inspect", "work", "-f", format) == [#"["TIER=front"]"#])
         before = tasks()
-        try skep.agree(to: "update work", "Restart")
+        try skep.agree(to: "restart work", "Restart")
         try skep.tasksAgree(of: "work", "all tasks replaced") {
             Self.all(6, of: "lab/web:1")($0) && before.isDisjoint(with: tasks())
         }
