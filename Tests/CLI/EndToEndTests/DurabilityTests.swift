@@ -40,6 +40,7 @@ extension EndToEndTests {
                 return running.count == 24 && !running.contains { $0.contains("node4") }
             }
             let before = skep.picture.taskRows
+            #expect(before.count == 24)
             skep.terminal.send(signal: SIGKILL)
             _ = try skep.waitForEnd()
             let again = try Skep.quietCluster(in: home, size: .large)
@@ -211,12 +212,16 @@ extension TerminalPicture {
     }
 
     /// The running tasks and their nodes from the tasks table.
-    fileprivate var taskRows: [String] {
-        tableLines.filter { $0.contains("running") }.map { line in
-            let fields = line.split(separator: " ")
-            let node = fields.first { $0.hasPrefix("node") } ?? "nowhere"
-            return "\(fields.first ?? "") on \(node)"
-        }
+    ///
+    /// They have no order, because a console lists a service first for a while after its update.
+    fileprivate var taskRows: Set<String> {
+        Set(
+            tableLines.filter { $0.contains("● running") }.map { line in
+                let fields = line.split { " │▌".contains($0) }
+                let node = fields.dropFirst().first { $0.hasPrefix("node") } ?? "nowhere"
+                return "\(fields.first ?? "") on \(node)"
+            }
+        )
     }
 
     /// The lines above the details of the selected row.
