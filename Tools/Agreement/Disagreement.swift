@@ -41,6 +41,7 @@ extension Prediction {
         if case .safeDrain = outcome.action, name != "drain", !outcome.isApplied, warns == true {
             return []
         }
+        if needsConsent, !outcome.isApplied { return [] }
         guard isRejected != outcome.isApplied else {
             return [wrong(.rejection, "predicted \(isRejected ? "a" : "no") rejection")]
         }

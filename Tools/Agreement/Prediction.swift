@@ -19,6 +19,8 @@ struct Prediction {
     /// The full output, for the report and to search for the names of volumes.
     let text: String
     var isRejected: Bool
+    /// Whether a dialog's main button asks for the consent that the shell gets from `--accept`.
+    var needsConsent = false
     /// The kind of risk that overrides the rejection, if `--accept` can override it.
     var refusedRisk: String?
     /// Whether the output contains a warning, or `nil` if it has no verdict.
@@ -64,6 +66,7 @@ extension Prediction {
         text = lines.joined(separator: "\n")
         let flat = lines.map { $0.trimmingCharacters(in: .whitespaces) }.joined(separator: " ")
         isRejected = flat.contains(#/✗ (The change is )?rejected/#)
+        needsConsent = flat.contains(#/\[ Cancel \]  \[ [^\]]+ anyway \]/#)
         warns = flat.contains("✗") || flat.contains("▲") || flat.contains("→ none")
         expectsStall = flat.contains(#/✗ (pending|fails repeatedly)/#)
         guard flat.contains("Expected result") else { return }

@@ -121,7 +121,7 @@ private struct RedisStack {
     /// skep has exited before the release fails, so the rollback is Swarm's own.
     func deployCrashingRelease() throws {
         try writeFile(release: 3, image: "lab/web:broken")
-        try deploy()
+        try deploy("--detach")
         try lab.wait(for: "the rollback of \(service)") { updateState == ["rollback_completed"] }
     }
 
@@ -181,8 +181,8 @@ private struct RedisStack {
         """.write(toFile: file, atomically: true, encoding: .utf8)
     }
 
-    private func deploy() throws {
-        try lab.skepOverTLS("deploy", "-c", file, name, "--resolve-image", "never")
+    private func deploy(_ waiting: String = "--wait") throws {
+        try lab.skepOverTLS("deploy", "-c", file, name, "--resolve-image", "never", waiting)
     }
 
     private func startClient() throws {
