@@ -210,7 +210,7 @@ struct LessonTrial {
         while !holds(console.model), passed < limit {
             // Pending requests complete in real time.
             if console.model.isLessonAtWork { try? await Task.sleep(for: .milliseconds(1)) }
-            if console.model.isRunningSubcommand { try? await Task.sleep(for: .milliseconds(40)) }
+            if console.model.isRunningProcedure { try? await Task.sleep(for: .milliseconds(40)) }
             let step: Duration = console.model.isLessonAtWork ? .milliseconds(100) : .seconds(1)
             await stage.host.skip(step)
             await console.pass(step)

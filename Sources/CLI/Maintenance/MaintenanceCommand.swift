@@ -134,11 +134,11 @@ struct MaintenanceCommand: ScriptCommand {
     func validate() throws {
         let (names, command) = parts
         if resume || forget {
-            guard names.isEmpty, command.isEmpty || resume, !change.isDryRun else {
+            guard names.isEmpty, resume || command.isEmpty && !change.isDryRun else {
                 throw ValidationError(
                     """
                     --resume and --forget apply to the interrupted maintenance: they accept no \
-                    nodes or --dry-run, and --forget accepts no command
+                    nodes, and --forget accepts no command or --dry-run
                     """
                 )
             }

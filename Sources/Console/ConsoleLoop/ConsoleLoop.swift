@@ -114,7 +114,7 @@ extension ConsoleLoop {
     private func stopOperations(_ sessions: inout TabSessions, in group: inout DiscardingTaskGroup)
         async
     {
-        sessions.interruptOperations(in: &group)
+        sessions.interruptOperations()
         let deadline = ContinuousClock.now + Self.cleanupTime
         var drawn = RenderCache()
         while sessions.hasOperations, .now < deadline, !Task.isCancelled {

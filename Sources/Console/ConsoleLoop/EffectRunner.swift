@@ -128,7 +128,7 @@ struct EffectRunner {
                 await environment.deploy(id, in: HostingConsole(session, on: $0))
             }
         case .runSubcommand(let call, let id): start(call, as: id)
-        case .inputToSubcommand(let id, let input): works[id]?.channel.receive(input)
+        case .input(let input, let id): works[id]?.channel.receive(input)
         case .listPaths(let word):
             beside(&group) { $0.inbox.post(.paths(word, $0.environment.paths(startingWith: word))) }
         case .listOptions(let words):

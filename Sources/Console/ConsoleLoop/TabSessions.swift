@@ -157,14 +157,14 @@ struct TabSessions {
         )
     }
 
-    mutating func interruptOperations(in group: inout DiscardingTaskGroup) {
+    mutating func interruptOperations() {
         stopped += locations.values.flatMap(\.runner.works.values)
         for operation in stopped { operation.stop(awaitsStep: false) }
-        _ = execute(tabs.interruptOperations(), in: &group)
+        tabs.announceExit()
     }
 
     /// Whether an interrupted operation is still cleaning up.
-    var hasOperations: Bool { tabs.isCleaningUp || stopped.contains { !$0.hasEnded.isRaised } }
+    var hasOperations: Bool { stopped.contains { !$0.hasEnded.isRaised } }
 
     /// Closes all sessions and waits until they are closed.
     mutating func endAll() async {

@@ -40,7 +40,7 @@ struct DrainCheck {
         do throws(EngineError) {
             if runner.isImmediate {
                 forecast = try await session.forecast(ForecastRequest(plan.simulatedWrites))
-            } else {
+            } else if !options.asksUser {
                 forecast = try await session.rehearse(Risk.dryRun(draining: node, options))
             }
         } catch {

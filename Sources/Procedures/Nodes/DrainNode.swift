@@ -1,39 +1,68 @@
 import ClusterSession
 package import Grammar
 import Localization
-import Operations
+package import Operations
 import Reports
-import SwarmModel
+package import SwarmModel
 
 /// Moves all tasks off a node.
-package struct DrainNode: Procedure {
-    private let arguments: DrainArguments
+package struct DrainNode: Procedure, Hashable {
+    package let name: String
+    private let parallelism: UInt64?
+    private let isStrict: Bool
+    private var isImmediate = false
+    private var stoppedInPlace: [String] = []
+    /// Whether a dialog has shown the forecast, and its page asks the user at an obstacle.
+    private var asksUser = false
 
-    package init(_ arguments: DrainArguments) { self.arguments = arguments }
+    package init(_ arguments: DrainArguments) {
+        name = arguments.name
+        parallelism = arguments.drainOptions.parallel
+        isStrict = arguments.safe
+        isImmediate = arguments.now
+        stoppedInPlace = arguments.stoppedInPlace
+    }
 
-    package var asksFirst: Bool { false }
+    package init(_ name: String, confirmed options: SafeDrain.Options) {
+        self.name = name
+        parallelism = options.parallelism
+        isStrict = options.isStrict
+        asksUser = true
+    }
+
+    package var asksFirst: Bool { asksUser }
+
+    package func options(for node: Node, accepting accepted: [RiskAcceptance]) -> SafeDrain.Options
+    {
+        var options = SafeDrain.Options(
+            for: node,
+            parallelism: parallelism,
+            isStrict: isStrict,
+            accepted: accepted
+        )
+        options.asksUser = asksUser
+        return options
+    }
 
     package func run(in context: RunContext) async throws -> Outcome {
         let nodes = context.nodes
         try await nodes.checkNames(in: context.accepted)
-        let node = try await nodes.node(called: arguments.name)
-        let options = SafeDrain.Options(
-            for: node,
-            parallelism: arguments.drainOptions.parallel,
-            isStrict: arguments.safe,
-            accepted: context.accepted + (try await stoppedInPlace(on: node, nodes))
+        let node = try await nodes.node(called: name)
+        let accepted = context.accepted + (try await acceptStops(nodes))
+        let runner = DrainRunner(
+            wait: context.wait,
+            options: options(for: node, accepting: accepted),
+            isImmediate: isImmediate
         )
-        let runner = DrainRunner(wait: context.wait, options: options, isImmediate: arguments.now)
         if context.isDryRun { return try await report(of: node, runner) }
         try await context.session.writeGate.check()
         return try await runner.drain(node)
     }
 
-    private func stoppedInPlace(on node: Node, _ nodes: NodeRunner) async throws -> [RiskAcceptance]
-    {
+    private func acceptStops(_ nodes: NodeRunner) async throws -> [RiskAcceptance] {
         let snapshot = await nodes.session.snapshot()
         let known = ServiceSelection(in: snapshot.store, nodes.progress)
-        return try arguments.stoppedInPlace.map { name in
+        return try stoppedInPlace.map { name in
             let service = try known.one(name)
             let location = DataLocation(of: service, in: snapshot.store, now: snapshot.now)
             if let warning = location.discardWarning { throw RunError(warning.english) }
@@ -50,7 +79,7 @@ package struct DrainNode: Procedure {
         of node: Node,
         _ runner: DrainRunner
     ) async throws -> Outcome {
-        let safe = arguments.safe
+        let safe = isStrict
         let check = try await DrainCheck(of: node, by: runner, needsForecast: true)
         let (risks, refused) = (check.risks, check.refused)
         var response = CommandReport(

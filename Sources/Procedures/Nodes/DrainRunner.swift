@@ -50,6 +50,7 @@ struct DrainRunner: Sendable {
             describedBy: RolloutDescriber()
         )
         var isClean = options.isStrict
+        var end = Outcome.done
         if isImmediate {
             try await nodes.update(node.id, .availability(.drain), accepting: options.accepted)
             if wait.isDetached {
@@ -58,8 +59,11 @@ struct DrainRunner: Sendable {
             }
             try await waitUntilEmpty(node)
         } else {
-            let drain = try await move(from: node, in: before.store)
-            guard report(drain) else { return .failed }
+            let runner = try await move(from: node, in: before.store)
+            let drain = runner.operation
+            end = Outcome(of: drain)
+            if runner.stopReason == .canceled { return end }
+            if let failure = report(drain) { return failure }
             isClean = isClean && drain.blocked.isEmpty && !drain.isLost
             // A move has already watched its replacements, or has found that there can be none.
             let settled =
@@ -75,7 +79,7 @@ struct DrainRunner: Sendable {
             outcome.lines.forEach(progress.warn)
         }
         progress.note("\(name) is drained\(isClean ? ", safely" : "")")
-        return .done
+        return end
     }
 
     /// The services whose runs on the node the default drain waits for.
@@ -83,12 +87,15 @@ struct DrainRunner: Sendable {
         SafeDrain(node, options, in: store).jobs
     }
 
-    private func move(from node: Node, in store: Store) async throws -> SafeDrain {
+    private func move(from node: Node, in store: Store) async throws -> OperationRunner<SafeDrain> {
         var loop = OperationLoop<SafeDrain>(session: session, progress: progress)
+        loop.event = RunEvent.drain
+        loop.decide = { $1.apply($0) }
         var clock = ProgressClock()
         loop.report = { [loop] runner, snapshot in
             loop.show(runner, snapshot)
             observe(node, moving: runner.moves.map(\.service), in: snapshot, &clock)
+            if runner.needsDecision { clock.noteProgress(at: snapshot.now) }
             if wait.hasStalled(clock, now: snapshot.now) {
                 runner.stop(.stalled(ProgressClock.timeout))
             }
@@ -96,12 +103,12 @@ struct DrainRunner: Sendable {
         let choices =
             "To continue the drain, run the same command again. To undo it, run: skep activate \(QuotedCommand.quoted(store.argument(for: node.id)))"
         do {
-            let drain = try await loop.run(
-                SafeDrain(node, options, owner: .current(), in: store),
-                accepting: options.accepted
-            )
-            if case .failed(.stopped(.stalled)) = drain.phase { throw WaitTimeout() }
-            return drain
+            let drain = SafeDrain(node, options, owner: .current(), in: store)
+            var runner = OperationRunner(drain, accepted: options.accepted)
+            try await loop.run(&runner)
+            if let error = runner.rejection { throw RunError(error) }
+            if case .failed(.stopped(.stalled)) = runner.phase { throw WaitTimeout() }
+            return runner
         } catch  where error is WaitTimeout || error is CancellationError {
             progress.warn(choices)
             throw error
@@ -128,24 +135,25 @@ struct DrainRunner: Sendable {
         }
     }
 
-    /// Returns whether the node is empty.
-    private func report(_ drain: SafeDrain) -> Bool {
+    /// Prints the drain's notes, and returns its failure unless the node is empty.
+    private func report(_ drain: SafeDrain) -> Outcome? {
         for warning in drain.warnings { progress.warn(warning) }
+        var failure = Outcome.failed
         switch drain.phase {
         case .done:
             for note in drain.stopNotes { progress.warn(note) }
             if drain.isLost { progress.warn("\(drain.name): \(drain.summary)") }
-            return true
-        case .canceled where drain.obstacles.isEmpty:
-            progress.warn("skep: another client canceled the drain of \(drain.name)")
+            return nil
+        case .canceled where drain.obstacles.isEmpty || options.asksUser:
+            failure.lines = ["skep: another client canceled the drain of \(drain.name)"]
         case .canceled:
-            progress.warn("skep: could not drain \(drain.name), so all specs were restored:")
-            for obstacle in drain.obstacles { progress.warn("  \(obstacle.message)") }
             let flags = Risk.acceptFlags(for: drain.obstacles.map { Risk($0) }, node: drain.name)
-            progress.warn("To drain it anyway, add \(flags)")
-        default: progress.warn("skep: \(drain.name): \(drain.summary)")
+            failure.lines =
+                ["skep: could not drain \(drain.name), so all specs were restored:"]
+                + drain.obstacles.map { "  \($0.message)" } + ["To drain it anyway, add \(flags)"]
+        default: failure.lines = ["skep: \(drain.name): \(drain.summary)"]
         }
-        return false
+        return failure
     }
 
     /// Waits until a draining node has no running tasks.

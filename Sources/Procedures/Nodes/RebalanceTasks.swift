@@ -7,8 +7,8 @@ import SwarmModel
 import SwarmStore
 
 /// Moves as few tasks as possible to balance the nodes.
-package struct RebalanceTasks: Procedure {
-    private let service: String?
+package struct RebalanceTasks: Procedure, Hashable {
+    package let service: String?
 
     package init(of service: String?) { self.service = service }
 
@@ -66,15 +66,17 @@ package struct RebalanceTasks: Procedure {
             return Outcome(refusing: problems)
         }
         if let warning = plan.downtimeWarning { progress.warn(warning.english) }
-        let rebalance = try await OperationLoop(session: nodes.session, progress: progress)
-            .run(Rebalance(plan, owner: .current()))
+        var loop = OperationLoop<Rebalance>(session: nodes.session, progress: progress)
+        loop.event = RunEvent.rebalance
+        loop.decide = { if $0 == .cancel { $1.stop(.canceled) } }
+        let rebalance = try await loop.run(Rebalance(plan, owner: .current()))
         for obstacle in rebalance.obstacles.map(\.message) {
             progress.warn("skep: reverted the move of \(obstacle)")
         }
         if !plan.moves.isEmpty {
             progress.note("\(rebalance.moved) of \(plan.moves.count) tasks moved")
         }
-        return rebalance.moved == plan.moves.count ? .done : .failed
+        return Outcome(of: rebalance)
     }
 
     /// Returns the problems that would block the rebalance or reduce the number of running

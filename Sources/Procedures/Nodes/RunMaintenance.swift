@@ -44,7 +44,7 @@ package struct RunMaintenance: SubcommandProcedure {
         let (session, progress, nodes) = (context.session, context.progress, context.nodes)
         try await nodes.checkNames(in: accepted)
         try await session.snapshot().requireAccess(to: ["config"])
-        if context.isDryRun {
+        if context.isDryRun, step != .resume {
             let snapshot = await session.snapshot()
             let record = MaintenanceRecord(in: snapshot.store)
             try MaintenanceRunner.requireInterrupted(record, in: snapshot)
@@ -54,7 +54,7 @@ package struct RunMaintenance: SubcommandProcedure {
                 isDryRun: true
             )
         }
-        let runner = try await MaintenanceRunner(locking: nodes)
+        let runner = try await MaintenanceRunner(locking: nodes, isDryRun: context.isDryRun)
         let left = runner.interrupted
         if step == .forget {
             try await session.discardMaintenance()
@@ -70,6 +70,9 @@ package struct RunMaintenance: SubcommandProcedure {
         if let nodeTimeout { plan.drainOptions.nodeTimeout = nodeTimeout }
         if let steadiness { plan.drainOptions.steadiness = steadiness }
         if skipsDiscovery { plan.drainOptions.skipsDiscovery = true }
+        if context.isDryRun {
+            return try await MaintenanceRunner.check(plan, nodes, isDryRun: true)
+        }
         return try await runner.run(plan)
     }
 

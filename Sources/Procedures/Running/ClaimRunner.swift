@@ -59,12 +59,10 @@ struct ClaimRunner: Sendable {
         }
         switch claim.kind {
         case .maintenance:
-            let maintenance = try await MaintenanceRunner(locking: nodes, isDryRun: isDryRun)
-            var plan = try await maintenance.interruptedPlan(command: command)
-            plan.resume(isCommandDone: false)
-            plan.drainOptions.accepted += context.accepted.map(\.description)
-            if isDryRun { return try await MaintenanceRunner.check(plan, nodes, isDryRun: true) }
-            return try await maintenance.run(plan)
+            var maintenance = RunMaintenance(.resume)
+            maintenance.command = command
+            maintenance.accepted = context.accepted
+            return try await maintenance.run(in: context)
         case .drain:
             guard let node else { throw RunError("the node no longer exists") }
             let accepted = (node.marker?.run?.acceptances ?? []) + context.accepted

@@ -26,6 +26,11 @@ struct OperationLoop<Work: ClusterOperation> {
     /// Runs after each step, instead of showing the operation's status.
     var report: ((inout OperationRunner<Work>, ClusterSnapshot) async -> Void)?
 
+    /// Wraps a step for the operation's page in a console.
+    var event: ((OperationStep<Work>) -> RunEvent)?
+    /// Applies a decision from that page.
+    var decide: (Decision, inout OperationRunner<Work>) -> Void = { _, _ in }
+
     /// Whether a cancellation ends the wait for the responses to the commands in flight.
     var abandonsRequests = false
 
@@ -50,6 +55,8 @@ struct OperationLoop<Work: ClusterOperation> {
         var interruption: (any Error)?
         var lastError: String?
         var removesOrphans = removesOrphans
+        let channel = progress.console?.channel
+        let era = await session.snapshot().era
 
         repeat {
             if Task.isCancelled || progress.isStopped, interruption == nil {
@@ -57,6 +64,14 @@ struct OperationLoop<Work: ClusterOperation> {
                 runner.stop(.interrupted)
             }
             let snapshot = await session.snapshot()
+            // The operation may not have begun at that time, so it has nothing to clean up.
+            guard snapshot.era == era else {
+                await effects.stop()
+                throw RunError(
+                    "the cluster moved to another point in time: start the operation again"
+                )
+            }
+            for decision in channel?.takeDecisions() ?? [] { decide(decision, &runner) }
             for (effect, result) in effects.takeResults() {
                 runner.operation.finish(effect, result, now: snapshot.now)
             }
@@ -68,8 +83,11 @@ struct OperationLoop<Work: ClusterOperation> {
                 runner.stop(.interrupted)
             }
             let options = commands.map { requestOptions(runner.operation, $0.command) }
-            for result in await send(commands, options: options, removesOrphans: removesOrphans) {
-                runner.receive(result, now: await session.snapshot().now)
+            let results = await send(commands, options: options, removesOrphans: removesOrphans)
+            for result in results { runner.receive(result, now: await session.snapshot().now) }
+            if let event {
+                let writes = zip(commands, results).map { (command: $0.command, result: $1) }
+                channel?.report(event(OperationStep(runner, in: snapshot.store, writes: writes)))
             }
             if commands.first?.command.changesServiceOrNode == true { removesOrphans = false }
 

@@ -1,10 +1,18 @@
 package import Basics
+package import Localization
 import Operations
 import Stacks
 import SwarmModel
 
 /// How a procedure has ended, which gives it its last lines, its toast, its JSON and its exit code.
 package struct Outcome: Sendable {
+    /// The result in one line, for a console's toast.
+    package enum Summary: Sendable {
+        case success(LocalizedText)
+        case warning(LocalizedText)
+        case failure(LocalizedText)
+    }
+
     package static let done = Outcome(.done)
     package static let failed = Outcome(.failed)
 
@@ -14,6 +22,8 @@ package struct Outcome: Sendable {
     /// The result as a table and as JSON, if the verb has a schema of its own.
     package var report: CommandReport?
     var nextStep: String?
+    /// Says more than the exit code does, if there is more to say.
+    package var summary: Summary?
     /// Whether Swarm still carries out the change, which can therefore fail.
     package var isDetached = false
     /// The error that has ended the procedure.
@@ -42,7 +52,10 @@ package struct Outcome: Sendable {
             code = error is WaitTimeout ? .timedOut : .failed
             self.error = errorText(error)
             if case StackError.partial(_, let steps) = error { completed = steps }
-            if error is Refusal || (error as? RunError)?.isRefusal == true { refusal = self.error }
+            let isReadOnly = (error as? EngineError)?.status == 403
+            if error is Refusal || (error as? RunError)?.isRefusal == true || isReadOnly {
+                refusal = self.error
+            }
         }
     }
 

@@ -1,4 +1,5 @@
 package import Basics
+package import NodeCalls
 package import Operations
 
 /// What a procedure tells the console that runs it.
@@ -9,6 +10,11 @@ package enum RunEvent: Sendable {
     /// A new question, or `nil` once the procedure no longer waits for an answer.
     case question(RunQuestion?)
     case maintenance(MaintenancePlan)
+    case drain(OperationStep<SafeDrain>)
+    case rebalance(OperationStep<Rebalance>)
+    /// A node's reply during a pull or a prune.
+    case storage(StorageReply)
+    case prunePlan(PrunePlan)
     /// The risks that have stopped the procedure, and that the user can accept.
     case risks([Risk], node: String)
     /// The services that the procedure waits for.
@@ -41,6 +47,7 @@ package struct RunQuestion: Hashable, Sendable {
 package enum RunInput: Hashable, Sendable {
     case pause(Bool)
     case answer(String)
+    case decision(Decision)
     /// Stop after the current step.
     case stop
 }

@@ -63,6 +63,7 @@ extension RunContext {
             try await session.rehearse(plan.rollback.dryRun(accepting: accepted))
         }
         for warning in expected?.warnings ?? [] { progress.warn(warning.message) }
+        if let expected { progress.note(expected.summary) }
     }
 
     private func failure(_ rejection: StackRollbackRequest.Rejection, of stack: String, now: Moment)

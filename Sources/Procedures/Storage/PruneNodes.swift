@@ -23,10 +23,9 @@ package struct PruneNodes: Procedure {
         let (session, progress) = (context.session, context.progress)
         // Fail before the user is asked to confirm.
         if !context.isDryRun { try await session.writeGate.check() }
-        let runner = PruneRunner(session: session, progress: progress)
         var chosen: NodeID?
         if let node { chosen = try await context.nodes.node(called: node).id }
-        let (found, silent) = try await runner.plan(volumes: volumes, on: chosen)
+        let (found, silent) = try await PlanPrune(volumes: volumes).plan(on: chosen, in: context)
         var plan = found
         if let parallel { plan.parallelism = parallel }
         let store = await session.snapshot().store
@@ -43,7 +42,8 @@ package struct PruneNodes: Procedure {
             progress.note("nothing was removed")
             return .failed
         }
-        return try await runner.execute(plan, in: store) ? end : .failed
+        let outcome = try await ApplyPrune(plan).run(in: context)
+        return end.code == .done ? outcome : end
     }
 
     /// Prompts for confirmation.

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
-import NodeCalls
+import Localization
+package import NodeCalls
 import Reports
 import SwarmModel
 import SwarmStore
@@ -37,8 +38,33 @@ package struct PullImage: Procedure {
             progress.note("would pull \(imagePull.image) on \(names.joined(separator: ", "))")
             return .done
         }
-        let run = try await PullRunner(session: session, progress: progress).pull(imagePull)
-        return Outcome(run.isComplete ? .done : .failed, report: Self.response(run, in: store))
+        return try await PullOnNodes(imagePull).run(in: context)
+    }
+}
+
+/// Pulls an image on the nodes that the user has confirmed.
+package struct PullOnNodes: Procedure, Hashable {
+    package let request: ImagePullRequest
+
+    package init(_ request: ImagePullRequest) { self.request = request }
+
+    package func run(in context: RunContext) async throws -> Outcome {
+        let runner = PullRunner(session: context.session, progress: context.progress)
+        let run = try await runner.pull(request)
+        let store = await context.session.snapshot().store
+        var outcome = Outcome(
+            run.isComplete ? .done : .failed,
+            report: Self.response(run, in: store)
+        )
+        let reason: LocalizedText =
+            run.failures.first.map {
+                LocalizedText(named: "\(store.node($0.node)?.displayName ?? ""): \($0.reason)")
+            } ?? "\(run.done) of \(run.total) nodes have the image"
+        outcome.summary =
+            run.isComplete
+            ? .success("all nodes have \(request.image)")
+            : .failure("could not pull \(request.image) on all nodes: \(reason)")
+        return outcome
     }
 
     private static func response(_ run: PullRun, in store: Store) -> CommandReport {

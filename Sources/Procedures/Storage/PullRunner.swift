@@ -44,8 +44,8 @@ struct PullRunner: Sendable {
         let engines = NodeEngines.ofUser(session)
         let run = Mutex(PullRun(imagePull))
         let image = ImageMessages.short(imagePull.image)
-        await engines.ask(.storage(.pull(imagePull))) { [progress] reply in
-            guard case .storage(.pull(let node, let step)) = reply else { return }
+        await engines.ask(.pull(imagePull), progress) { [progress] reply in
+            guard case .pull(let node, let step) = reply else { return }
             let (done, total) = run.withLock { run in
                 run.note(step, of: node)
                 return (run.done, run.total)

@@ -182,17 +182,20 @@ extension Finding {
                 isActive
                     ? "\(progress.author) is deploying wave \(progress.wave) of \(progress.waves)"
                     : "the deployment by \(progress.author) stopped in wave \(progress.wave) of \(progress.waves)",
-                fixes: isActive ? [] : fixes(for: deployment)
+                fixes: isActive ? [] : fixes(for: deployment, now: now)
             )
         }
     }
 
-    private static func fixes(for deployment: UnfinishedDeployment) -> [Fix] {
+    private static func fixes(for deployment: UnfinishedDeployment, now: Moment) -> [Fix] {
         guard deployment.released.isEmpty, deployment.workingAdditions.isEmpty else {
             return [Fix("deploy again to finish it")]
         }
+        // Gates are not stored in the swarm, and neither are specs that are too large.
+        let name = Claim(of: deployment.record, now: now).name
         return [
-            Fix("deploy again to resume it"),
+            deployment.plan?.hasGates == false
+                ? Fix("resume it", .resume(operation: name)) : Fix("deploy again to resume it"),
             Fix("undo it", .rollout(.abort, of: deployment.record.stack)),
         ]
     }

@@ -116,7 +116,7 @@ extension ConsoleModel {
             return openTable(.tasks(.service(service)))
         case (_, let service?, _): return openRollout(service)
         case (_, nil, let node?):
-            return drains[node]?.isOver == false
+            return drains[node]?.isRunning == true
                 ? openText(.safeDrain(node)) : openTable(.tasks(.node(node)))
         case (_, nil, nil): return []
         }

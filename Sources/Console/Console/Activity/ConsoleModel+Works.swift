@@ -16,6 +16,17 @@ extension RunEvent {
     }
 }
 
+extension Outcome {
+    fileprivate var toast: (text: LocalizedText, severity: Severity)? {
+        switch summary {
+        case .success(let text): (text, .success)
+        case .warning(let text): (text, .warning)
+        case .failure(let text): (text, .failure)
+        case nil: nil
+        }
+    }
+}
+
 // Handles the progress and the outcome of procedures.
 extension ConsoleModel {
     mutating func handle(_ id: OperationID, step event: RunEvent) {
@@ -37,13 +48,18 @@ extension ConsoleModel {
             $0.isAsynchronous = outcome.isDetached
         }
         let unanswered = outcome.unanswered.map { localized("\($0): may have been applied") }
-        let message = ((isStopped ? unanswered : outcome.failure) ?? "").safe
+        let message =
+            ((isStopped ? unanswered : outcome.failure) ?? outcome.toast?.text.localized ?? "").safe
         let isDone = outcome.code == .done
         guard let operation = operations.finish(id, isDone ? .done("") : .failed(message), at: now),
             !isShown
         else { return }
-        if isDone {
+        if let (text, severity) = outcome.toast {
+            toast(text, severity)
+        } else if isDone {
             reportSuccess(of: operation)
+        } else if isStopped, outcome.skipped.isEmpty {
+            toast("\(operation.title): stopped", .warning)
         } else if isStopped {
             let count = Amount.count(outcome.skipped.count, "step")
             toast("\(operation.title): stopped, \(count) skipped", .warning)

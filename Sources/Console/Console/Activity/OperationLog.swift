@@ -83,8 +83,6 @@ struct OperationLog: Sendable {
 
     var inFlight: Int { operations.count { $0.state == .pending } }
 
-    var lastID: OperationID { OperationID(number: nextNumber - 1) }
-
     mutating func takeID() -> OperationID {
         defer { nextNumber += 1 }
         return OperationID(number: nextNumber)
@@ -92,7 +90,9 @@ struct OperationLog: Sendable {
 
     mutating func add(_ operation: Operation) {
         operations.append(operation)
-        if operations.count > Self.limit { operations.removeFirst() }
+        guard operations.count > Self.limit else { return }
+        // A drain outlives hundreds of its own writes.
+        operations.remove(at: operations.firstIndex { !$0.hasSteps || $0.state != .pending } ?? 0)
     }
 
     mutating func remove(_ id: OperationID) { operations.removeAll { $0.id == id } }

@@ -78,7 +78,7 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     ///
     /// ``stopWork(_:awaitsStep:)`` interrupts it.
     case runSubcommand(SubcommandCall, OperationID)
-    case inputToSubcommand(OperationID, RunInput)
+    case input(RunInput, to: OperationID)
     /// List the files that complete a word and reply with ``ConsoleMessage/paths(_:_:)``.
     case listPaths(String)
     /// List the options that complete a subcommand's last word, and reply as for `listPaths`.

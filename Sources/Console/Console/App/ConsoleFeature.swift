@@ -31,8 +31,6 @@ enum FeatureEvent {
     case handled(ConsoleMessage)
     /// The pages are final, so start the requests that they need and cancel the others.
     case sync
-    /// The console is closing, so interrupt the operations.
-    case closing
 }
 
 extension ConsoleModel {

@@ -9,16 +9,7 @@ extension ConsoleModel {
         let stepped = operations.operations.filter {
             $0.hasSteps && $0.state == .pending && subcommands[$0.id]?.call.isChange != false
         }
-        let rebalance: [LocalizedText] = rebalances.last?.phase.isOver == false ? ["Rebalance"] : []
-        return drains.unfinished.map { "Safe drain of node \($0)" } + rebalance
-            + stepped.map { LocalizedText(named: $0.title) }
-            + background.unfinished
-    }
-
-    /// Whether an interrupted operation has steps left that the cluster can accept now.
-    var isCleaningUp: Bool {
-        guard changeableSnapshot != nil else { return false }
-        return !drains.unfinished.isEmpty || rebalances.last?.isOver == false
+        return stepped.map { LocalizedText(named: $0.title) } + background.unfinished
     }
 
     /// Whether the user has changed a cluster that is deleted when the console exits.

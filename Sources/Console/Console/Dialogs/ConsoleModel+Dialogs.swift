@@ -212,6 +212,15 @@ extension ConsoleModel {
         subject: ObjectReference?,
         origin: SafeText
     ) -> ConsoleEffect {
+        .perform(command, record(title: title, docker: docker, subject: subject, origin: origin))
+    }
+
+    mutating func record(
+        title: String,
+        docker: QuotedCommand,
+        subject: ObjectReference?,
+        origin: SafeText
+    ) -> OperationID {
         let id = operations.takeID()
         operations.add(
             Operation(
@@ -223,7 +232,7 @@ extension ConsoleModel {
                 docker: docker.safe
             )
         )
-        return .perform(command, id)
+        return id
     }
 
     private func subjectText(_ reference: ObjectReference?, version: UInt64?) -> SafeText {
@@ -242,10 +251,9 @@ extension ConsoleModel {
         _ id: OperationID,
         _ result: Result<CommandOutcome, EngineError>
     ) -> [ConsoleEffect] {
-        let isReported =
-            noteDrain(id, result) || noteRebalance(id, result) || noteBackground(id, result)
-        let areRequests = record(id, result) || isReported
         defer { refreshText() }
+        if noteBackground(id, result) { return [] }
+        let areRequests = record(id, result)
         if case .failure(let error) = result {
             noteForLesson(error: error.message)
         } else {
@@ -261,25 +269,12 @@ extension ConsoleModel {
                 reportSuccess(of: operation)
             }
             if !warnings.isEmpty { toast(warnings.safe, .warning) }
-        case .failure(.outOfSequence) where isReported:
-            // An operation reads the object again, and sends whatever is still needed.
-            _ = operations.finish(
-                id,
-                .done(localized("skipped: the object had changed").safe),
-                at: now
-            )
         case .failure(let error):
             let message =
                 (error == .outOfSequence
                 ? localized("the object changed before the request arrived") : error.message).safe
             // The log of the user's own requests can be exported, and keeps the engine's text.
-            guard
-                let operation = operations.finish(
-                    id,
-                    .failed(isReported ? message : error.message.safe),
-                    at: now
-                )
-            else {
+            guard let operation = operations.finish(id, .failed(error.message.safe), at: now) else {
                 return []
             }
             if !areRequests { toast(operation.title + ": " + message, .failure) }

@@ -33,7 +33,7 @@ extension ConsoleModel {
     package var lessonVerdict: LessonVerdict { lessons.run?.verdict ?? LessonVerdict() }
 
     /// Whether a subcommand is running, which waits in real time.
-    package var isRunningSubcommand: Bool { subcommands.runs.contains(where: \.run.isRunning) }
+    package var isRunningProcedure: Bool { operations.stoppable != nil }
 
     /// Whether the lesson is running an automatic action.
     package var isLessonAtWork: Bool {

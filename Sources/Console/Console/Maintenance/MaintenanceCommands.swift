@@ -225,6 +225,10 @@ extension DialogBuilder {
         for node in plan.stopsToDrain.compactMap({ NodeID($0.id).flatMap(store.node) }) {
             let stopped = plan.servicesToStop(on: node.id, in: store)
             _ = addOutages(duringMaintenanceOf: node, stopping: stopped, to: &contents)
+            for risk in Risk.abandonedData(on: node, in: store)
+            where !stopped.contains(where: { $0.name == risk.service }) {
+                contents.warn(risk.text)
+            }
         }
     }
 

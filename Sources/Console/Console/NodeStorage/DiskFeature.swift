@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import NodeCalls
+import Procedures
 import Reports
 import SwarmModel
 
@@ -15,7 +16,7 @@ struct DiskFeature: ConsoleFeature {
             model.disks.known.note(disk, of: node)
             show(in: &model)
             return []
-        case .received(.nodes(_, .storage(.pruned(let node, let outcome)))):
+        case .received(.run(_, .storage(.pruned(let node, let outcome)))):
             if outcome.removed > 0 { model.disks.known.forget(node) }
             return model.disks.keep([])
         case .sync:

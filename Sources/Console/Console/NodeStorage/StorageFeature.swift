@@ -4,6 +4,7 @@ import ClusterSession
 import Localization
 import NodeCalls
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -15,6 +16,10 @@ struct StorageFeature: ConsoleFeature {
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
         case .received(.nodes(let id, .storage(let reply))): return model.handle(id, reply)
+        case .received(.run(let id, let event)) where id == model.storage.memory.pull?.operation:
+            return model.handle(pull: event)
+        case .received(.run(let id, let event)) where id == model.storage.memory.prune?.operation:
+            model.handle(prune: event)
         case .sync: return model.syncNodeStorage()
         default: break
         }
@@ -82,11 +87,10 @@ extension ConsoleModel {
         defer { refreshText() }
         switch reply {
         case .diskUsage(let node, let result): note(result, of: node)
-        case .pull(let node, let step):
-            if storage.memory.pull?.call == id { storage.memory.pull?.run.note(step, of: node) }
-        case .pruned(let node, let outcome):
-            if storage.memory.prune?.call == id { storage.memory.prune?.outcomes[node] = outcome }
-        case .ended: return [.stopAsking(id)] + end(id)
+        case .pull, .pruned: break
+        case .ended:
+            if storage.memory.call == id { storage.memory.call = nil }
+            return [.stopAsking(id)]
         }
         return []
     }
@@ -116,13 +120,6 @@ extension ConsoleModel {
         refreshDialog()
     }
 
-    private mutating func end(_ id: NodeCallID) -> [ConsoleEffect] {
-        if storage.memory.call == id { storage.memory.call = nil }
-        if storage.memory.pull?.call == id { return endPull() }
-        guard storage.memory.prune?.call == id else { return [] }
-        return storage.memory.prune?.phase == .asking ? planPrune() : endPrune()
-    }
-
     // MARK: - Pulls
 
     /// Pulls an image on nodes.
@@ -141,39 +138,30 @@ extension ConsoleModel {
                 title: localized("Pull \(imagePull.image)").safe,
                 origin: origin,
                 subject: Amount.count(imagePull.nodes.count, "node").safe,
-                docker: ("docker pull \(imagePull.image)" as QuotedCommand).safe
+                docker: ("docker pull \(imagePull.image)" as QuotedCommand).safe,
+                hasSteps: true
             )
         )
-        let call = takeNodeCallID()
         storage.memory.pull = StorageState.Pull(
-            call: call,
+            operation: operation,
             begunAt: now,
             run: PullRun(imagePull),
-            operation: operation,
             update: update
         )
-        return openText(.storage(.pull)) + [.askNodes(.storage(.pull(imagePull)), call)]
+        return openText(.storage(.pull)) + [.run(AnyProcedure(PullOnNodes(imagePull)), operation)]
     }
 
-    private mutating func endPull() -> [ConsoleEffect] {
-        guard var pull = storage.memory.pull, !pull.run.isOver else { return [] }
+    fileprivate mutating func handle(pull event: RunEvent) -> [ConsoleEffect] {
+        defer { refreshText() }
+        if case .storage(.pull(let node, let step)) = event {
+            storage.memory.pull?.run.note(step, of: node)
+        }
+        guard case .ended(let outcome) = event, var pull = storage.memory.pull else { return [] }
         pull.run.end()
-        let update = pull.update
+        let update = outcome.code == .interrupted ? nil : pull.update
         pull.update = nil
         storage.memory.pull = pull
         let image = pull.run.imagePull.image
-        let names = cluster?.nodeNames ?? [:]
-        if pull.run.isComplete {
-            _ = operations.finish(pull.operation, .done(""), at: now)
-            toast("all nodes have \(image)", .success)
-        } else {
-            let reasons = pull.run.failures.map { "\(names[$0.node] ?? ""): \($0.reason)" }
-            let message =
-                reasons.first
-                ?? localized("\(pull.run.done) of \(pull.run.total) nodes have the image")
-            _ = operations.finish(pull.operation, .failed(message.safe), at: now)
-            toast("could not pull \(image) on all nodes: \(message)", .failure)
-        }
         guard var update, let cluster else { return [] }
         // Ask the user again if the service changed during the pull or the pull is incomplete.
         let before = update.notice
@@ -193,33 +181,42 @@ extension ConsoleModel {
     mutating func beginPrune(volumes: [String]) -> [ConsoleEffect] {
         guard let cluster else { return [] }
         let nodes = cluster.nodeOrder.filter { cluster.store.node($0)?.status.state == .ready }
-        let call = takeNodeCallID()
+        let id = operations.takeID()
         storage.memory.prune = StorageState.Prune(
-            call: call,
+            operation: id,
             begunAt: now,
             origin: origin,
-            volumes: volumes,
             asked: nodes
         )
-        let query = StorageQuery(nodes: nodes, measuresVolumes: !volumes.isEmpty)
-        return openText(.storage(.prune)) + [.askNodes(.storage(.list(query)), call)]
+        return openText(.storage(.prune)) + [.run(AnyProcedure(PlanPrune(volumes: volumes)), id)]
     }
 
-    private mutating func planPrune() -> [ConsoleEffect] {
-        guard let cluster, let prune = storage.memory.prune else { return [] }
-        let asked = Set(prune.asked)
-        var usage = storage.memory.held.nodes.filter { asked.contains($0.key) }
-        for node in usage.keys { usage[node]?.add(cluster.disks[node]?.logs ?? []) }
-        let plan = PrunePlan(usage, volumes: prune.volumes, in: cluster.store)
+    fileprivate mutating func handle(prune event: RunEvent) {
+        switch event {
+        case .storage(.diskUsage(let node, let result)): note(result, of: node)
+        case .storage(.pruned(let node, let outcome)):
+            storage.memory.prune?.outcomes[node] = outcome
+        case .prunePlan(let plan): offer(plan)
+        case .ended where storage.memory.prune?.phase == .working:
+            storage.memory.prune?.phase = .done
+            // The cached disk usage is now stale.
+            storage.memory.askedAt = WallTime(nanoseconds: 0)
+        case .ended: storage.memory.prune?.phase = .planned
+        default: return
+        }
+        refreshText()
+    }
+
+    private mutating func offer(_ plan: PrunePlan) {
+        guard let cluster, let prune = storage.memory.prune else { return }
         storage.memory.prune?.plan = plan
         storage.memory.prune?.phase = .planned
-        guard !plan.isEmpty, situation.stallReason(needsQuorum: false) == nil else { return [] }
+        guard !plan.isEmpty, situation.stallReason(needsQuorum: false) == nil else { return }
         let change = Change.storage(.prune(plan))
         open(
             late: Dialog([change], input: nil, origin: prune.origin, cluster: cluster),
             after: prune.begunAt
         )
-        return []
     }
 
     /// Removes the items that the user confirmed.
@@ -235,63 +232,27 @@ extension ConsoleModel {
                 origin: origin,
                 subject: Amount.count(plan.nodes.count, "node").safe,
                 docker: plan.singleVolume.map { ("docker volume rm \($0)" as QuotedCommand).safe }
-                    ?? "docker system prune --all"
+                    ?? "docker system prune --all",
+                hasSteps: true
             )
         )
-        let call = takeNodeCallID()
-        var prune =
-            storage.memory.prune
-            ?? StorageState.Prune(call: call, begunAt: now, origin: origin, volumes: plan.volumes)
-        (prune.call, prune.phase, prune.plan) = (call, .working, plan)
-        (prune.outcomes, prune.operation) = ([:], operation)
+        var prune = StorageState.Prune(operation: operation, begunAt: now, origin: origin)
+        prune.asked = storage.memory.prune?.asked ?? []
+        prune.phase = .working
+        prune.plan = plan
         storage.memory.prune = prune
         refreshText()
-        return [.askNodes(.storage(.prune(plan)), call)]
-    }
-
-    private mutating func endPrune() -> [ConsoleEffect] {
-        guard let prune = storage.memory.prune, prune.phase == .working else { return [] }
-        storage.memory.prune?.phase = .done
-        // The cached disk usage is now stale.
-        storage.memory.askedAt = WallTime(nanoseconds: 0)
-        let freed = Amount.bytes(prune.outcomes.values.reduce(0) { $0 + $1.freed })
-        let failures = prune.outcomes.values.flatMap(\.failures)
-        if let operation = prune.operation {
-            let state: Operation.State =
-                failures.first.map { .failed($0.safe) } ?? .done("")
-            _ = operations.finish(operation, state, at: now)
-        }
-        if let volume = prune.plan?.singleVolume {
-            if let failure = failures.first {
-                toast(failure.safe, .failure)
-            } else {
-                toast("volume \(volume) removed: \(freed) freed", .success)
-            }
-            return []
-        }
-        toast(
-            "pruned: \(freed) freed on \(Amount.count(prune.outcomes.count, "node"))",
-            failures.isEmpty ? .success : .warning
-        )
-        return []
+        return [.run(AnyProcedure(ApplyPrune(plan)), operation)]
     }
 
     /// Stops the pull or prune that is in progress.
     ///
     /// Nodes that have already started still finish.
     mutating func stopStorageWork() -> [ConsoleEffect] {
-        defer { refreshText() }
-        if let pull = storage.memory.pull, !pull.run.isOver {
-            storage.memory.pull?.update = nil
-            return [.stopAsking(pull.call)] + endPull()
-        }
-        guard let prune = storage.memory.prune else { return [] }
-        switch prune.phase {
-        case .asking: storage.memory.prune?.phase = .planned
-        case .working: _ = endPrune()
-        case .planned, .done: return []
-        }
-        return [.stopAsking(prune.call)]
+        let isPulling = storage.memory.pull?.run.isOver == false
+        let id = isPulling ? storage.memory.pull?.operation : storage.memory.prune?.operation
+        if isPulling { storage.memory.pull?.update = nil }
+        return id.map { [.stopWork($0, awaitsStep: false)] } ?? []
     }
 }
 

@@ -24,24 +24,21 @@ struct StorageState: Sendable {
             case done
         }
 
-        /// The ID of the prune's current or most recent request to the nodes.
-        var call: NodeCallID
+        /// The procedure that plans the prune, and then the one that applies it.
+        var operation: OperationID
         let begunAt: WallTime
         let origin: SafeText
         var phase = Phase.asking
-        let volumes: [String]
         var asked: [NodeID] = []
         var plan: PrunePlan?
         var outcomes: [NodeID: PruneOutcome] = [:]
-        var operation: OperationID?
     }
 
     /// A pull and the update that follows it.
     struct Pull: Sendable {
-        let call: NodeCallID
+        let operation: OperationID
         let begunAt: WallTime
         var run: PullRun
-        var operation: OperationID
         /// The confirmed dialog of the service update to send after the pull, if any.
         var update: Dialog?
     }

@@ -70,7 +70,7 @@ enum NodeCommands {
         if arguments.now {
             return try model.ask(.availability(node.id, .drain), call: call)
         }
-        if model.drains[node.id]?.isOver == false { return model.openText(.safeDrain(node.id)) }
+        if model.drains[node.id]?.isRunning == true { return model.openText(.safeDrain(node.id)) }
         let parallelism = arguments.drainOptions.parallel
         return try model.ask(
             .safeDrain(node.id, parallelism: parallelism, isStrict: arguments.safe),

@@ -54,7 +54,7 @@ extension DialogBuilder {
         }
         let script = OperationDryRun { _ in Rebalance(plan) }
         contents.action = DialogAction(forecast: .script(script)) {
-            $0.beginRebalance(plan, origin: $1.dialog.origin)
+            $0.beginRebalance(plan, $1)
         }
         return contents
     }

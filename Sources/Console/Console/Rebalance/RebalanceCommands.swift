@@ -13,7 +13,7 @@ enum RebalanceCommands {
             arguments: [.service],
             counts: 0...1
         ) { model, call throws(PromptError) in
-            if model.rebalances.last?.phase.isOver == false { return model.openText(.rebalance) }
+            if model.rebalances.isRunning { return model.openText(.rebalance) }
             if let reason = model.situation.stallReason { throw PromptError(reason) }
             let resolver = try model.resolver()
             var service: ServiceID?

@@ -8,9 +8,11 @@ import SwarmStore
 
 /// Renders the progress of a rebalance.
 struct RebalanceText {
-    let rebalance: OperationRunner<Rebalance>
+    let run: ShownOperation<Rebalance>
     let cluster: ClusterState
     let width: Int
+
+    private var rebalance: OperationRunner<Rebalance> { run.runner }
 
     func lines() -> [Line] {
         var text = Description()
@@ -31,6 +33,7 @@ struct RebalanceText {
     }
 
     private var response: (message: LocalizedText, role: StyleRole) {
+        if let failure = run.failure { return (failure, .bad) }
         let (moved, total) = (rebalance.moved, rebalance.items.count)
         let staying = rebalance.blocked.count
         switch rebalance.phase {
@@ -40,7 +43,6 @@ struct RebalanceText {
             return ("\(moved) of \(total) moved; the failed moves were reverted", .warn)
         case .done: return ("rebalance complete: \(Amount.count(moved, "task")) moved", .ok)
         case .canceled: return ("canceled: moved tasks stay on their new nodes", .warn)
-        case .left: return (SafeDrain.Failure.otherMoment.text, .bad)
         case .stopped(let reason): return (LocalizedText(named: reason), .bad)
         }
     }

@@ -8,9 +8,11 @@ import SwarmStore
 
 /// Supervises rollouts, without a page of its own.
 struct BackgroundFeature: ConsoleFeature {
-    fileprivate var supervisor = TrackedOperation(RolloutSupervisor(), origin: "skep")
+    fileprivate var supervisor = OperationRunner(RolloutSupervisor())
+    /// The supervisor's requests that have no response yet.
+    fileprivate var requests: Set<OperationID> = []
 
-    var isActive: Bool { !supervisor.runner.isOver }
+    var isActive: Bool { !supervisor.isOver }
 
     var unfinished: [LocalizedText] {
         isActive ? ["An update that skep completes or rolls back, because Swarm cannot"] : []
@@ -23,7 +25,7 @@ struct BackgroundFeature: ConsoleFeature {
             model.background.supervise(cluster.store.services)
         case .changed(let differences):
             model.background.supervise(differences.services.compactMap(\.after))
-        case .handled(let message) where message.mayMoveDrains:
+        case .handled(.snapshot), .handled(.outcome), .handled(.time):
             return model.stepBackgroundOperations()
         default: break
         }
@@ -35,33 +37,56 @@ struct BackgroundFeature: ConsoleFeature {
     }
 
     private mutating func supervise(_ services: some Sequence<Service>) {
-        for service in services { supervisor.runner.operation.add(service) }
+        for service in services { supervisor.operation.add(service) }
     }
 }
 
 extension ConsoleModel {
+    /// The cluster's time.
+    ///
+    /// Operations continue while the user views the history or freezes the display.
+    var presentTime: Moment { (history.past?.present ?? cluster)?.now(at: now) ?? .zero }
+
+    /// The state on which the supervisor acts, or `nil` while the cluster cannot be changed.
+    private var changeableSnapshot: ClusterSnapshot? {
+        guard let cluster = history.past?.present ?? cluster,
+            situation(in: cluster).stallReason == nil
+        else { return nil }
+        var snapshot = cluster.snapshot
+        snapshot.now = presentTime
+        return snapshot
+    }
+
+    /// Passes a response to the supervisor, and returns whether it was waiting for it.
     mutating func noteBackground(
         _ id: OperationID,
         _ result: Result<CommandOutcome, EngineError>
     ) -> Bool {
-        let now = presentTime
-        return background.supervisor.receive(result, of: id, now: now)
+        guard background.requests.remove(id) != nil else { return false }
+        background.supervisor.receive(result, now: presentTime)
+        _ = operations.finish(id, Operation.State(ofStep: result), at: now)
+        for warning in (try? result.get())?.warnings ?? [] { toast(warning.safe, .warning) }
+        return true
     }
 
     fileprivate mutating func stepBackgroundOperations() -> [ConsoleEffect] {
-        guard !background.supervisor.runner.isEmpty || background.isActive, replay == nil,
+        guard !background.supervisor.isEmpty || background.isActive, replay == nil,
             let snapshot = changeableSnapshot
         else { return [] }
 
         var supervisor = background.supervisor
         var failures: [LocalizedText] = []
-        let effects = step(&supervisor, snapshot) { command, supervisor in
-            let (title, isFailure) = supervisor.title(of: command, in: snapshot)
+        var effects: [ConsoleEffect] = []
+        for admitted in supervisor.step(snapshot) {
+            let command = admitted.command
+            let (title, isFailure) = supervisor.operation.title(of: command, in: snapshot)
             if isFailure { failures.append(title) }
-            return title
+            let id = record(step: command, in: snapshot.store, title: title, origin: "skep")
+            background.requests.insert(id)
+            effects.append(.perform(admitted, id))
         }
-        let known = background.supervisor.runner.canaries.obstacles
-        for (id, obstacle) in supervisor.runner.canaries.obstacles.sorted(by: { $0.key < $1.key })
+        let known = background.supervisor.canaries.obstacles
+        for (id, obstacle) in supervisor.canaries.obstacles.sorted(by: { $0.key < $1.key })
         where known[id] == nil {
             failures.append(LocalizedText(named: obstacle))
         }

@@ -100,6 +100,10 @@ extension DialogBuilder {
         }
         addVolumeMoves(from: node, to: &contents)
         contents.needsAcceptance = !options.accepted.isEmpty || !servicesWithData(on: node).isEmpty
+        // The dialog shows these too, and the drain's page asks again if a task cannot move.
+        if options.isStrict {
+            options.accepted = contents.risks(nil).map { $0.acceptance(on: name) }
+        }
         contents.action = action(draining: node.id, with: leaving, options)
         if node.spec.availability == .drain {
             contents.rejection =
@@ -142,7 +146,7 @@ extension DialogBuilder {
         if !rehearsed.asksUser { rehearsed.accepted = RiskKind.allCases.map { RiskAcceptance($0) } }
         let scripts = leaving.union([node]).sorted().map { SafeDrain.dryRun(of: $0, rehearsed) }
         return DialogAction(plan: plan, forecast: .script(JointDryRun(scripts))) { [options] in
-            $0.beginSafeDrain(node, options, origin: $1.dialog.origin)
+            $0.beginDrain(node, options, $1)
         }
     }
 

@@ -1,6 +1,7 @@
 import Cells
 import Localization
 import Operations
+import Procedures
 
 /// Key bindings for the safe drain page.
 enum DrainActions {
@@ -16,7 +17,7 @@ enum DrainActions {
             rejection: {
                 $0.drainPhase.flatMap { $0.isOver ? "the operation has already ended" : nil }
             }
-        ) { $0.changeDrain { $0.stop(.canceled) } },
+        ) { $0.steerDrain(.cancel) },
         Action(
             "drain.resume",
             "Retry the services that could not move",
@@ -26,7 +27,7 @@ enum DrainActions {
             risk: .change,
             docker: "docker service update --constraint-add 'node.id != ID' SERVICE",
             rejection: pauseRejection
-        ) { $0.changeDrain { $0.resume() } },
+        ) { $0.steerDrain(.retry) },
         Action(
             "drain.anyway",
             "Drain even though some services could not move",
@@ -36,7 +37,7 @@ enum DrainActions {
             risk: .change,
             docker: "docker node update --availability drain NODE",
             rejection: pauseRejection
-        ) { $0.changeDrain { $0.drainAnyway() } },
+        ) { $0.steerDrain(.proceed) },
     ]
 
     /// Returns the reason that retrying and forcing are unavailable.

@@ -8,13 +8,19 @@ import SwarmStore
 
 /// Renders the progress of a safe drain.
 struct DrainText {
-    let drain: OperationRunner<SafeDrain>
+    let run: ShownOperation<SafeDrain>
     let width: Int
+
+    private var drain: OperationRunner<SafeDrain> { run.runner }
 
     func lines() -> [Line] {
         var text = Description()
         text.respond(state.message, state.role)
-        text.section("Safe drain of node \(drain.name)")
+        text.section(
+            drain.options.isStrict
+                ? "Safe drain of node \(drain.name)"
+                : "\("Drain" as LocalizedText) node \(drain.name)"
+        )
         text.line(counter("Moved", drain.moved))
         text.line(counter("Healthy elsewhere", drain.healthy))
         if let rejection = drain.lastError, !drain.phase.isOver {
@@ -45,13 +51,15 @@ struct DrainText {
     }
 
     private var state: (message: LocalizedText, role: StyleRole) {
-        switch drain.phase {
+        if let failure = run.failure { return (failure, .bad) }
+        return switch drain.phase {
         case .pausing: ("pausing the node", .progress)
         case .moving: ("moving tasks to other nodes", .progress)
         case .held:
             ("paused: some services cannot move · r: retry · D: drain anyway · x: cancel", .warn)
         case .draining: ("draining the remaining tasks", .progress)
         case .canceling: ("restoring the services and the node", .warn)
+        case .done where run.isRunning: ("waiting for the replacements", .progress)
         case .done where drain.isLost:
             ("the node is not ready: Swarm replaces its tasks as in a node failure", .warn)
         case .done where !drain.blocked.isEmpty:

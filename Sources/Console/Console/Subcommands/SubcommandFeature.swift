@@ -46,6 +46,7 @@ struct SubcommandRun: Sendable {
             isAsked = false
         case .maintenance(let latest): plan = latest
         case .services(let latest): services = latest
+        case .drain, .rebalance, .storage, .prunePlan: break
         case .risks(let new, let node):
             risks += new.map { ($0.message, $0.acceptance(on: node)) }
         case .ended(let outcome):
@@ -146,7 +147,7 @@ extension ConsoleModel {
             }
         }
         refreshText()
-        return [.inputToSubcommand(id, input)]
+        return [.input(input, to: id)]
     }
 
     fileprivate mutating func handle(_ id: OperationID, _ report: RunEvent) {

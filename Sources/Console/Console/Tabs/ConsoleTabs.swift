@@ -201,18 +201,9 @@ package struct ConsoleTabs: Sendable {
         return []
     }
 
-    /// Stops the operations of all tabs, because the console is closing.
-    package mutating func interruptOperations() -> [TabEffect] {
-        Wording.$language.withValue(language) {
-            toast("Stopping operations before skep exits")
-            return tabs.indices.flatMap { index in
-                let id = tabs[index].id
-                return tabs[index].model.send(.closing).map { TabEffect.console($0, id) }
-            }
-        }
+    package mutating func announceExit() {
+        Wording.$language.withValue(language) { toast("Stopping operations before skep exits") }
     }
-
-    package var isCleaningUp: Bool { tabs.contains { $0.model.isCleaningUp } }
 
     mutating func toast(_ message: LocalizedText) {
         guard tabs.indices.contains(shown) else { return }

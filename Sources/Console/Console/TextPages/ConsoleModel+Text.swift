@@ -226,11 +226,11 @@ extension ConsoleModel {
             ).lines()
         case .safeDrain(let id):
             guard let drain = drains[id] else { return }
-            page.lines = DrainText(drain: drain, width: layout.logArea.columns).lines()
+            page.lines = DrainText(run: drain, width: layout.logArea.columns).lines()
         case .rebalance:
             guard let cluster, let rebalance = rebalances.last else { return }
             page.lines = RebalanceText(
-                rebalance: rebalance,
+                run: rebalance,
                 cluster: cluster,
                 width: layout.logArea.columns
             ).lines()

@@ -90,7 +90,7 @@ extension Painter {
         case .lookup(let query): localized("lookup of \(query.name)").safe
         case .requests(let id):
             localized("requests to \(target(of: id))").safe
-        case .safeDrain(let id): localized("safe drain of \(name(of: .node(id)))").safe
+        case .safeDrain(let id): localized("drain of \(name(of: .node(id)))").safe
         case .rebalance: localized("rebalance").safe
         case .updates: localized("updates").safe
         case .checks: localized("problems").safe

@@ -49,7 +49,6 @@ extension SafeDrain.Failure {
     package var text: LocalizedText {
         switch self {
         case .nodeGone: "the node no longer exists"
-        case .otherMoment: "the cluster moved to another point in time: start the operation again"
         case .stopped(let reason): LocalizedText(named: reason)
         }
     }

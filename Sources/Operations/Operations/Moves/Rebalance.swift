@@ -11,9 +11,6 @@ package struct Rebalance: ClusterOperation {
     package enum Phase: Hashable, Sendable {
         case moving, canceling
         case done, canceled
-        /// The rebalance was abandoned because the simulated cluster was rewound to an earlier
-        /// time.
-        case left
         /// The rebalance has stopped, and any skep can resume it.
         case stopped(StopReason)
 
@@ -82,9 +79,6 @@ package struct Rebalance: ClusterOperation {
         case .interrupted, .timedOut, .stalled: stopReason = reason
         }
     }
-
-    /// Ends the rebalance without a cleanup, because the cluster was rewound.
-    package mutating func leave() { phase = .left }
 
     package mutating func observe(_ snapshot: ClusterSnapshot) {
         func name(_ id: NodeID) -> String { snapshot.store.node(id)?.displayName ?? id.description }

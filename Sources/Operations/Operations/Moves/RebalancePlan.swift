@@ -33,7 +33,7 @@ package struct RebalancePlan: Hashable, Sendable {
     static let limit = 1_000
 
     /// The only service that may move, or `nil` for all services.
-    let only: ServiceID?
+    package let only: ServiceID?
     package private(set) var moves: [Move] = []
     package private(set) var rejections: [Rejection] = []
     /// Services that still have a temporary change (``ServiceMarker``) from an earlier rebalance.

@@ -43,8 +43,6 @@ package struct SafeDrain: ClusterOperation {
         case nodeGone
         /// The drain has stopped, and any skep can resume it.
         case stopped(StopReason)
-        /// The drain was abandoned because the simulated cluster was rewound to an earlier time.
-        case otherMoment
     }
 
     package enum Phase: Hashable, Sendable {
@@ -165,9 +163,6 @@ package struct SafeDrain: ClusterOperation {
         if options.isStrict || RiskKind(cause) == .data { return Obstacle(cause, of: move.name) }
         return store.service(move.service)?.loss(draining: [node], after: cause, in: store)
     }
-
-    /// Ends the drain without a cleanup, because the cluster was rewound.
-    package mutating func leave() { phase = .failed(.otherMoment) }
 
     // MARK: - Steps
 

@@ -58,6 +58,8 @@ extension KoreanTexts {
             진행 중인 단계별 작업이 없습니다
         %@: may have been applied
             %@: 이미 실행되었을 수 있습니다
+        %@: stopped
+            %@: 중지됨
         %@: stopped, %@ skipped
             %@: 중지됨, %@ 미실행
         No messages yet.

@@ -42,8 +42,10 @@ extension KoreanTexts {
             노드를 드레인했습니다
         canceled: services and node restored; moved tasks stay on their new nodes
             중단됨: 정의와 노드는 원래대로이고, 이동한 태스크는 그대로입니다
-        the cluster moved to another point in time: start the operation again
-            클러스터가 다른 시점으로 이동했습니다. 다시 시작하세요
+        stopped; resume it in :operations
+            중지되었습니다. :operations에서 재개하세요
+        waiting for the replacements
+            대체 태스크를 기다리는 중
         cannot move:
             이동 불가:
         the node no longer exists
@@ -52,8 +54,8 @@ extension KoreanTexts {
             네트워크에 대체 태스크가 쓸 주소가 없습니다
         waiting for its update
             서비스의 업데이트가 끝나기를 기다리는 중
-        Safe drain of %@: %@
-            %@ 안전 드레인: %@
+        Drain of %@: %@
+            %@ 드레인: %@
         move %@
             %@ 이동
         restore %@
@@ -64,10 +66,8 @@ extension KoreanTexts {
             노드 %@{을} 드레인했습니다. 먼저 이동하지 못한 태스크: %@
         node %@ was drained safely
             노드 %@{을} 안전하게 드레인했습니다
-        safe drain of %@ canceled
-            %@ 안전 드레인을 중단했습니다
-        safe drain of %@: %@
-            %@ 안전 드레인: %@
+        drain of %@ canceled
+            %@ 드레인을 중단했습니다
         %@ of %@ moved, %@ healthy
             %2$@개 중 %1$@개 이동, %3$@개 정상
         Moved

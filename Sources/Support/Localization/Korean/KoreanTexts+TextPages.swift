@@ -114,8 +114,8 @@ extension KoreanTexts {
             %@ 조회
         requests to %@
             %@에 보낸 요청
-        safe drain of %@
-            %@ 안전 드레인
+        drain of %@
+            %@ 드레인
         what if: %@
             가정: %@
         plan for stack %@

@@ -57,7 +57,7 @@ struct SynonymTests {
     @Test func `a mistyped option returns to the prompt, and is no operation`() {
         var driver = ConsoleDriver()
         driver.command("scale web=3 --wiat")
-        let id = driver.model.operations.lastID
+        let id = driver.lastOperation
         driver.send(.run(id, .rejected("Unknown option '--wiat'")))
         driver.send(.run(id, .ended(Outcome(.usage))))
         #expect(driver.prompt?.editor.text == "scale web=3 --wiat")

@@ -21,7 +21,7 @@ struct HabitTests {
         driver.command("scale shop_api=7")
         driver.type("<enter>")
         try #require(driver.takeCommands().count == 1)
-        driver.send(.outcome(driver.model.operations.lastID, .success(CommandOutcome())))
+        driver.send(.outcome(driver.lastOperation, .success(CommandOutcome())))
         return driver
     }
 

@@ -17,6 +17,7 @@ struct ConsoleDriver {
     private(set) var effects: [ConsoleEffect] = []
     /// The same console in Korean, which verifies that every text a test reaches is translated.
     @OnHeap private(set) var twin: ConsoleModel
+    var moves = MoveStandIn()
     private let gaps = MissingTranslations()
 
     init(
@@ -115,6 +116,10 @@ struct ConsoleDriver {
 
     /// Renders the screen in Korean.
     func koreanGrid() -> Grid { view(twin, size: model.size) }
+
+    var lastOperation: OperationID {
+        model.operations.operations.last?.id ?? OperationID(number: 0)
+    }
 
     var text: String { grid().text }
 

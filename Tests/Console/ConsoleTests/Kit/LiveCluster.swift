@@ -99,6 +99,9 @@ struct LiveCluster {
         driver.send(.time(ClusterBuilder.epoch + (world.now - .zero)))
         driver.send(.snapshot(snapshot))
         serve()
+        var moves = driver.moves
+        for message in moves.step(snapshot, send: { response(to: $0) }) { driver.send(message) }
+        driver.moves = moves
     }
 
     @discardableResult
@@ -189,6 +192,7 @@ struct LiveCluster {
     /// Runs the console's pending effects.
     private mutating func serve() {
         for effect in driver.takeEffects() {
+            driver.moves.take(effect, in: store)
             switch effect {
             case .perform(let command, let id), .send(.command(let command, _, _), let id):
                 driver.send(.outcome(id, response(to: command)))

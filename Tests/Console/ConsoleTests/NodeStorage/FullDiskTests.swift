@@ -6,6 +6,7 @@ import NodeCalls
 import Operations
 import SwarmModel
 import SwarmStore
+import Procedures
 import Testing
 
 @testable import Console
@@ -88,7 +89,7 @@ struct FullDiskTests {
         var live = try realCluster()
         try live.measure("node2", free: 0)
         let reply = StorageReply.pruned(try live.node("node2").id, PruneOutcome(removed: removed))
-        live.send(.nodes(NodeCallID(number: 0), .storage(reply)))
+        live.send(.run(OperationID(number: 0), .storage(reply)))
         try live.measure("node2", free: nil)
         #expect(live.driver.model.findings.problems.map(\.kind) == (removed == 0 ? [.disk] : []))
     }

@@ -5,6 +5,7 @@ import Localization
 import NodeCalls
 import SwarmModel
 import SwarmStore
+import Procedures
 import Testing
 
 @testable import Console
@@ -103,28 +104,26 @@ import Testing
         // Only one node has the label that the database requires.
         #expect(driver.text.contains("On 1 node, 4 at a time: node4"))
         driver.type("<enter>")
-        let (call, id) = try #require(calls(&driver).first)
+        let (call, id) = try #require(driver.takeProcedures().first)
         let node = demo.nodes[3]
-        #expect(
-            call == .pull(ImagePullRequest(image: "postgres:17", nodes: [node], service: demo.db))
-        )
-        driver.send(.nodes(id, .storage(.pull(node, .pulling(done: 25, total: 100)))))
+        let request = ImagePullRequest(image: "postgres:17", nodes: [node], service: demo.db)
+        #expect(call == AnyProcedure(PullOnNodes(request)))
+        driver.send(.run(id, .storage(.pull(node, .pulling(done: 25, total: 100)))))
         #expect(driver.text.contains("25% of 100B"))
-        driver.send(.nodes(id, .storage(.pull(node, .there(isNew: true)))))
-        driver.send(.nodes(id, .storage(.ended)))
+        driver.send(.run(id, .storage(.pull(node, .there(isNew: true)))))
+        driver.send(.run(id, .ended(.done)))
         #expect(driver.text.contains("All nodes have postgres:17"))
     }
 
     /// Presses `Pull first` in the image dialog and returns the resulting pull request.
-    private func pullFirst(_ driver: inout ConsoleDriver) throws -> (ImagePullRequest, NodeCallID) {
+    private func pullFirst(_ driver: inout ConsoleDriver) throws -> (ImagePullRequest, OperationID)
+    {
         driver.command("image shop_web shop/web:5")
         #expect(driver.text.contains("Pull first"))
         for _ in 0..<4 where driver.dialog?.focus != .alternative { driver.type("<tab>") }
         driver.type("<enter>")
-        for (call, id) in calls(&driver) {
-            if case .pull(let imagePull) = call { return (imagePull, id) }
-        }
-        throw PromptError("nothing is pulled")
+        let (call, id) = try #require(driver.takeProcedures().first)
+        return (try #require(call.base as? PullOnNodes).request, id)
     }
 
     @Test func `can pull a new image before starting the update`() throws {
@@ -132,10 +131,10 @@ import Testing
         let (imagePull, id) = try pullFirst(&driver)
         #expect(imagePull.nodes.count == 5 && imagePull.service == demo.web)
         for node in imagePull.nodes {
-            driver.send(.nodes(id, .storage(.pull(node, .there(isNew: true)))))
+            driver.send(.run(id, .storage(.pull(node, .there(isNew: true)))))
         }
         #expect(driver.takeCommands().isEmpty)
-        driver.send(.nodes(id, .storage(.ended)))
+        driver.send(.run(id, .ended(.done)))
         let commands = driver.takeCommands()
         guard case .updateService(demo.web, _, let spec)? = commands.first else {
             Issue.record("no update was sent: \(commands)")
@@ -147,8 +146,8 @@ import Testing
     @Test func `does not start the update after a failed pull`() throws {
         var driver = ConsoleDriver(demo.builder)
         let (_, id) = try pullFirst(&driver)
-        driver.send(.nodes(id, .storage(.pull(demo.nodes[0], .failed("manifest unknown")))))
-        driver.send(.nodes(id, .storage(.ended)))
+        driver.send(.run(id, .storage(.pull(demo.nodes[0], .failed("manifest unknown")))))
+        driver.send(.run(id, .ended(.failed)))
         #expect(driver.takeCommands().isEmpty)
         #expect(driver.dialog?.notice == ["not all nodes have pulled shop/web:5"])
     }
@@ -165,24 +164,26 @@ import Testing
     @Test func `prune lists what it will remove and asks for confirmation once`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("prune")
-        let id = try #require(calls(&driver).first).id
+        let id = try #require(driver.takeProcedures().first).id
         #expect(driver.text.contains("Loading: 0 of 5 nodes reported"))
-        respond(&driver, id)
+        let usage = Dictionary(
+            uniqueKeysWithValues: demo.nodes.enumerated().map { ($1, diskUsage($0)) }
+        )
+        driver.send(.run(id, .prunePlan(PrunePlan(usage, in: demo.builder.store))))
+        driver.send(.run(id, .ended(.done)))
         #expect(driver.text.contains("Keeps everything that running tasks or rollbacks need."))
         for _ in 0..<3 where driver.dialog?.focus != .accept { driver.type("<tab>") }
         driver.type("<enter><enter>")
-        guard case (.prune(let plan), let work)? = calls(&driver).last else {
-            Issue.record("nothing is pruned")
-            return
-        }
+        let (call, work) = try #require(driver.takeProcedures().last)
+        let plan = try #require(call.base as? ApplyPrune).plan
         // The plan removes the container and the image that only this container used.
         #expect(plan.shares.allSatisfy { $0.items.map(\.name) == ["old", "shop/web:3"] })
         #expect(!plan.shares.flatMap(\.spared).isEmpty)
         for node in demo.nodes {
             let outcome = PruneOutcome(freed: 191 << 20, removed: 2)
-            driver.send(.nodes(work, .storage(.pruned(node, outcome))))
+            driver.send(.run(work, .storage(.pruned(node, outcome))))
         }
-        driver.send(.nodes(work, .storage(.ended)))
+        driver.send(.run(work, .ended(.done)))
         #expect(driver.text.contains("freed on 5 nodes"))
     }
 
@@ -222,7 +223,7 @@ import Testing
         settings.isReadOnly = true
         var driver = ConsoleDriver(demo.builder, settings: settings)
         driver.command("prune")
-        #expect(calls(&driver).isEmpty)
+        #expect(driver.takeProcedures().isEmpty)
         driver.type("<esc>")
         driver.command("disks")
         guard case .list(let query)? = calls(&driver).first?.call else {

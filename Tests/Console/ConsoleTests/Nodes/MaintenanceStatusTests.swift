@@ -58,7 +58,7 @@ struct MaintenanceStatusTests {
         #expect(live.text.contains("node4 is drained. Do the work on it, then press Enter."))
         #expect(live.text.contains("Quorum: 3 of 3 managers are reachable, and 2 are required"))
         #expect(live.driver.takeEffects().isEmpty)
-        #expect(confirm("<enter>").contains(.inputToSubcommand(id, .answer(""))))
+        #expect(confirm("<enter>").contains(.input(.answer(""), to: id)))
     }
 
     @Test mutating func `skipping a node replaces the running subcommand`() {

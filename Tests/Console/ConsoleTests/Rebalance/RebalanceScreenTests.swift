@@ -30,17 +30,6 @@ struct RebalanceScreenTests {
         return builder
     }
 
-    /// Applies the pending commands and sends the console the resulting snapshot.
-    private func follow(_ driver: inout ConsoleDriver, _ builder: inout ClusterBuilder) {
-        builder.pass(.seconds(1))
-        for case .perform(let admitted, let operation) in driver.takeEffects() {
-            let command = admitted.command
-            builder.apply(command)
-            driver.send(.outcome(operation, .success(CommandOutcome())))
-        }
-        driver.show(builder)
-    }
-
     @Test func `the dialog lists which tasks move where and which stay`() throws {
         var driver = ConsoleDriver(cluster())
         driver.command("rebalance")
@@ -48,11 +37,11 @@ struct RebalanceScreenTests {
         #expect(driver.text.contains("web  node1 → node3"))
         #expect(driver.details.contains("docker node update --availability pause node1;"))
         driver.type("<left><enter>")
-        #expect(driver.takeCommands() == [])
+        #expect(driver.takeProcedures().isEmpty)
         driver.command("rebalance db")
         #expect(driver.text.contains("its volume data would stay behind"))
         driver.type("<enter>")
-        #expect(driver.takeCommands() == [])
+        #expect(driver.takeProcedures().isEmpty)
     }
 
     @Test func `the page tracks progress, and x reverts the move in progress`() throws {
@@ -61,11 +50,11 @@ struct RebalanceScreenTests {
         var driver = ConsoleDriver(builder)
         driver.command("rebalance")
         driver.type("<enter>")
-        for _ in 0..<2 { follow(&driver, &builder) }
+        for _ in 0..<2 { driver.stepMoves(on: &builder) }
         #expect(builder.store.service(web.id)?.spec.marker?.kind == .rebalance)
         #expect(driver.text.contains("0 of 2 moved"))
         driver.type("x")
-        for _ in 0..<4 { follow(&driver, &builder) }
+        for _ in 0..<4 { driver.stepMoves(on: &builder) }
         #expect(builder.store.service(web.id)?.spec == web.spec)
         #expect(driver.text.contains("canceled: moved tasks stay on their new nodes"))
         driver.command("ops")
@@ -79,12 +68,12 @@ struct RebalanceScreenTests {
         var first = ConsoleDriver(builder)
         first.command("rebalance")
         first.type("<enter>")
-        for _ in 0..<2 { follow(&first, &builder) }
+        for _ in 0..<2 { first.stepMoves(on: &builder) }
         var driver = ConsoleDriver(builder)
         #expect(driver.text.contains("a rebalance of web was interrupted"))
         driver.command("rebalance")
         driver.type("<enter>")
-        for _ in 0..<2 { follow(&driver, &builder) }
+        for _ in 0..<2 { driver.stepMoves(on: &builder) }
         #expect(builder.store.service(web.id)?.spec == web.spec)
     }
 
@@ -107,8 +96,8 @@ struct RebalanceScreenTests {
             var driver = ConsoleDriver(builder, size: Size(columns: columns, rows: rows))
             driver.command("rebalance")
             driver.type("<enter>")
-            follow(&driver, &builder)
-            follow(&driver, &builder)
+            driver.stepMoves(on: &builder)
+            driver.stepMoves(on: &builder)
             try Golden.check(driver.grid(), "rebalance")
         }
     }

@@ -4,6 +4,7 @@ import ClusterSession
 import Operations
 import SwarmModel
 import SwarmStore
+import Procedures
 import Testing
 
 @testable import Console
@@ -20,20 +21,7 @@ struct DrainScreenTests {
 
     /// Applies the pending commands and sends the console the resulting snapshot.
     private func follow(_ driver: inout ConsoleDriver, _ demo: inout DemoCluster) {
-        demo.builder.pass(.seconds(1))
-        for effect in driver.takeEffects() {
-            guard case .perform(let admitted, let id) = effect else { continue }
-            let command = admitted.command
-            switch command {
-            case .updateNode(let node, _, let spec):
-                demo.builder.change(node) { $0.spec = spec }
-            case .updateService(let service, _, let spec):
-                demo.builder.change(service) { $0.spec = spec }
-            default: break
-            }
-            driver.send(.outcome(id, .success(CommandOutcome())))
-        }
-        driver.show(demo.builder)
+        driver.stepMoves(on: &demo.builder)
     }
 
     @Test func `the dialog's main button starts a drain that first pauses the node`()
@@ -43,17 +31,13 @@ struct DrainScreenTests {
         var driver = ConsoleDriver(demo.builder)
         driver.command("drain node4")
         driver.type("<tab><enter>")
-        guard case .updateNode(demo.nodes[3], _, let spec)? = driver.takeCommands().first else {
-            Issue.record("the node is not paused")
-            return
-        }
-        #expect(spec.availability == .pause)
-        #expect(driver.text.contains("Safe drain of node node4"))
-        demo.builder.pass(.seconds(1))
+        follow(&driver, &demo)
+        #expect(demo.builder.store.node(demo.nodes[3])?.spec.availability == .pause)
+        #expect(driver.text.contains("Drain node node4"))
         driver.type("<esc>")
         driver.command("safe-drain node4")
-        #expect(driver.text.contains("Safe drain of node node4"))
-        #expect(driver.takeCommands() == [])
+        #expect(driver.text.contains("Drain node node4"))
+        #expect(driver.takeProcedures().isEmpty)
     }
 
     @Test func `marks all services together and logs every command`() {
@@ -67,7 +51,7 @@ struct DrainScreenTests {
         #expect(marked.first?.spec.update?.order == .startFirst)
         #expect(marked.first?.spec.update?.parallelism == 2)
         driver.command("ops")
-        #expect(driver.text.contains("Safe drain of node4: move shop_api"))
+        #expect(driver.text.contains("Drain of node4: move shop_api"))
         #expect(driver.text.contains("--update-parallelism 2 --update-order start-first"))
     }
 
@@ -84,43 +68,15 @@ struct DrainScreenTests {
         #expect(driver.text.contains("canceled: services and node restored"))
     }
 
-    @Test func `continues while the user views history or freezes the display`() {
-        var demo = DemoCluster()
-        var driver = ConsoleDriver(demo.builder)
-        driver.command("safe-drain node4 2")
+    @Test func `shows a refusal on its page and in a toast`() throws {
+        var driver = ConsoleDriver(DemoCluster().builder)
+        driver.command("drain node4")
         driver.type("<tab><enter>")
-        follow(&driver, &demo)
-        driver.type("<f8>")
-        #expect(driver.text.contains("HISTORY"))
-        follow(&driver, &demo)
-        #expect(demo.builder.store.service(demo.api)?.spec.labels["skep.safe-drain"] != nil)
-        driver.type("<f8>F")
-        // The replacement tasks stay pending, so the drain eventually moves to the next service.
-        demo.builder.task(demo.api, slot: 3, on: nil, .pending, error: "no suitable node")
-        for _ in 0..<16 { follow(&driver, &demo) }
-        #expect(demo.builder.store.service(demo.api)?.spec.labels["skep.safe-drain"] == nil)
-        #expect(demo.builder.store.services.contains { $0.spec.labels["skep.safe-drain"] != nil })
-    }
-
-    @Test func `does not continue automatically after the timeline branches`() {
-        var demo = DemoCluster()
-        let before = demo.builder
-        var driver = ConsoleDriver(demo.builder)
-        begin(&driver, &demo)
-        _ = driver.takeEffects()
-        var branch = before
-        branch.era = 1
-        driver.show(branch)
-        for _ in 0..<3 {
-            branch.pass(.seconds(1))
-            driver.show(branch)
-        }
-        #expect(driver.takeCommands() == [])
-        #expect(
-            driver.text.contains(
-                "the cluster moved to another point in time: start the operation again"
-            )
-        )
+        let id = try #require(driver.takeProcedures().first).id
+        driver.send(.run(id, .ended(Outcome(RunError(refusing: "db has data here")))))
+        #expect(driver.text.ranges(of: "db has data here").count == 2)
+        driver.type("x")
+        #expect(driver.text.contains("the operation has already ended"))
     }
 
     @Test func `shows the reason below its service and does not call a lost node safely drained`()
@@ -143,15 +99,14 @@ struct DrainScreenTests {
         #expect(!driver.text.contains("safely"))
     }
 
-    @Test func `treats a replacement stuck in the new state as blocked, even without snapshots`() {
+    @Test func `treats a replacement stuck in the new state as blocked`() {
         var demo = DemoCluster()
         var driver = ConsoleDriver(demo.builder)
         begin(&driver, &demo)
         demo.builder.task(demo.api, slot: 3, on: nil, .new)
         follow(&driver, &demo)
         #expect(driver.text.contains("moving tasks to other nodes"))
-        // Only time advances, and no snapshot arrives.
-        for _ in 0..<3 { driver.pass(.seconds(6)) }
+        for _ in 0..<18 { follow(&driver, &demo) }
         #expect(driver.text.contains("no network address is available for its replacement"))
     }
 
@@ -181,7 +136,7 @@ struct DrainScreenTests {
         #expect(driver.details.contains("docker node update --availability pause node4"))
         driver.type("<esc>")
         #expect(driver.dialog == nil)
-        #expect(driver.takeCommands() == [])
+        #expect(driver.takeProcedures().isEmpty)
     }
 
     @Test func `a read-only console cannot start a safe drain`() {
@@ -191,7 +146,7 @@ struct DrainScreenTests {
         )
         driver.command("safe-drain node4")
         #expect(driver.prompt?.error == "this console is read-only")
-        #expect(driver.takeCommands() == [])
+        #expect(driver.takeProcedures().isEmpty)
     }
 
     @Test func `renders the safe drain page`() throws {

@@ -1,25 +1,31 @@
 import Basics
 import ClusterSession
-import Localization
 import NodeAccess
 import NodeCalls
 import SwarmModel
 import SwarmStore
 import Synchronization
 
-/// Finds and removes unused data on the nodes.
-struct PruneRunner: Sendable {
-    let session: any ClusterSession
-    let progress: any FrontEnd
+/// Finds the unused data on the nodes, and changes nothing.
+package struct PlanPrune: Procedure, Hashable {
+    private let volumes: [String]
+
+    package init(volumes: [String]) { self.volumes = volumes }
+
+    package func run(in context: RunContext) async throws -> Outcome {
+        context.progress.console?.channel.report(.prunePlan(try await plan(in: context).plan))
+        return .done
+    }
 
     /// Loads the disk usage of one node, or else of all ready nodes.
     ///
     /// - Returns: the plan, and the nodes that failed to respond, with their errors.
     /// - Throws: `CancellationError` if the task is canceled.
     func plan(
-        volumes: [String],
-        on chosen: NodeID? = nil
+        on chosen: NodeID? = nil,
+        in context: RunContext
     ) async throws -> (plan: PrunePlan, silent: [(node: String, reason: String)]) {
+        let (session, progress) = (context.session, context.progress)
         let store = await session.snapshot().store
         let nodes =
             chosen.map { [$0] } ?? store.nodes.filter { $0.status.state == .ready }.map(\.id)
@@ -30,8 +36,8 @@ struct PruneRunner: Sendable {
             runsCommands: await session.writeGate.rejection == nil
         )
         let engines = NodeEngines.ofUser(session)
-        await engines.ask(.storage(.list(query))) { [progress] reply in
-            guard case .storage(.diskUsage(let node, let result)) = reply else { return }
+        await engines.ask(.list(query), progress) { reply in
+            guard case .diskUsage(let node, let result) = reply else { return }
             let count = reported.withLock { reported in
                 reported[node] = result
                 return reported.count
@@ -62,33 +68,5 @@ struct PruneRunner: Sendable {
             return (store.node(node)?.displayName ?? "", error.message)
         }
         return (plan, silent)
-    }
-
-    /// - Returns: whether every item was removed.
-    /// - Throws: `CancellationError` if the task is canceled.
-    func execute(_ plan: PrunePlan, in store: Store) async throws -> Bool {
-        let outcomes = Mutex<[NodeID: PruneOutcome]>([:])
-        let engines = NodeEngines.ofUser(session)
-        let total = plan.nodes.count
-        await engines.ask(.storage(.prune(plan))) { [progress] reply in
-            guard case .storage(.pruned(let node, let outcome)) = reply else { return }
-            let count = outcomes.withLock { outcomes in
-                outcomes[node] = outcome
-                return outcomes.count
-            }
-            progress.show("pruned \(count) of \(total) nodes")
-        }
-        await engines.close()
-        try Task.checkCancellation()
-        let all = outcomes.withLock { $0 }
-        for node in plan.nodes {
-            let name = store.node(node)?.displayName ?? ""
-            for failure in all[node]?.failures ?? [] { progress.warn("\(name): \(failure)") }
-        }
-        let freed = all.values.reduce(0) { $0 + $1.freed }
-        progress.note(
-            "\(Amount.bytes(freed)) freed on \(PruneResponse.text(of: total))"
-        )
-        return all.count == total && all.values.allSatisfy { $0.failures.isEmpty }
     }
 }
