@@ -203,7 +203,8 @@ let reports = library(
 let procedures = library(
     "Procedures",
     session + nio + [
-        "Decompression", "Grammar", "Hosting", "NodeAccess", "POSIX", "Reports", "Sending",
+        "Agents", "Decompression", "Grammar", "Hosting", "NodeAccess", "POSIX", "Reports",
+        "Sending",
     ]
 )
 

@@ -40,7 +40,8 @@ struct Skep: AsyncParsableCommand {
                 name: "Deploy",
                 subcommands: [
                     PlanCommand.self, DeployCommand.self, ScaleCommand.self, WaitCommand.self,
-                    RollbackCommand.self, RestartCommand.self, RolloutCommand.self, SetCommand.self,
+                    RollbackCommand.self, RestartCommand.self, RunCommand.self, RolloutCommand.self,
+                    SetCommand.self,
                     LabelCommand.self, PullCommand.self, StackCommand.self,
                 ]
             ),
@@ -59,6 +60,7 @@ struct Skep: AsyncParsableCommand {
                 subcommands: [
                     DrainCommand.self, ActivateCommand.self, RebalanceCommand.self,
                     PromoteCommand.self, DemoteCommand.self, MaintenanceCommand.self,
+                    RetireCommand.self,
                     UpgradeCommand.self, VolumeCommand.self, PruneCommand.self, CleanupCommand.self,
                     OperationsCommand.self,
                     BackupCommand.self, RestoreCommand.self, RecoverCommand.self,

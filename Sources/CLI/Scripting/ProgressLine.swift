@@ -1,4 +1,5 @@
 import Basics
+import ClusterSession
 import Cells
 import Procedures
 import Reports
@@ -53,6 +54,21 @@ final class ProgressLine: FrontEnd {
     }
 
     func print(_ report: CommandReport) throws { try output?.print(report, after: self) }
+
+    func write(output lines: [LogLine]) {
+        if let console { return console.write(output: lines) }
+        end()
+        // Only the report may go to stdout if a program reads it.
+        let hasStdout = (output?.format ?? "table") == "table"
+        for line in lines {
+            let text = TerminalText(quoting: line.text + "\n")
+            if line.stream == .stdout, hasStdout {
+                _ = StandardOutput.send(text)
+            } else {
+                StandardOutput.writeError(text)
+            }
+        }
+    }
 
     func write(archive: [UInt8]) throws { try StandardOutput.write(archive: archive) }
 

@@ -1,3 +1,4 @@
+import ArgumentParser
 import Basics
 import ClusterSession
 import EngineClient
@@ -88,6 +89,9 @@ struct ScriptRun {
             var outcome = progress.outcome ?? Outcome(code)
             outcome.code = code
             try output.print(outcome.result(with: messages), after: progress)
+        }
+        if code == .failed, progress.console == nil, let status = progress.outcome?.exitStatus {
+            throw ExitCode(status)
         }
         try code.finish()
     }

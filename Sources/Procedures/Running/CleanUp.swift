@@ -37,6 +37,7 @@ package struct CleanUp: Procedure, Hashable {
         ) {
             lines.append("\(deleted) \($0)")
         }
+        lines += try await removeJobsOfRuns(in: context)
         for line in lines { progress.note(line) }
         let copies = Self.partialCopies(in: snapshot)
         if lines.isEmpty, copies.isEmpty { progress.note("No leftovers found") }
@@ -53,6 +54,26 @@ package struct CleanUp: Procedure, Hashable {
         }
         guard let records, end.code == .done else { return end }
         return try await delete(records, in: context)
+    }
+
+    /// Removes the finished jobs of `skep run`, and names those that it must not interrupt.
+    private func removeJobsOfRuns(in context: RunContext) async throws -> [String] {
+        let store = await context.session.snapshot().store
+        var lines: [String] = []
+        for job in OneOffJob.all(in: store) {
+            let tasks = store.tasks(of: job.id)
+            guard !tasks.isEmpty, tasks.allSatisfy({ $0.state > .running }) else {
+                lines.append(
+                    "job \(job.name) of skep run has not ended. To stop it, run: docker service rm \(job.name)"
+                )
+                continue
+            }
+            if !context.isDryRun { try await context.session.submit(.removeService(job.id)) }
+            lines.append(
+                "\(context.isDryRun ? "would delete" : "deleted") job \(job.name) of skep run"
+            )
+        }
+        return lines
     }
 
     private func delete(

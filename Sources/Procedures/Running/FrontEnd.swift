@@ -1,3 +1,5 @@
+package import ClusterSession
+
 /// Where a procedure reports its work and asks its questions: a shell or a console.
 package protocol FrontEnd: Sendable {
     /// The console that shows the output, or `nil` in a shell.
@@ -17,6 +19,8 @@ package protocol FrontEnd: Sendable {
     /// Prints a warning that both a preview and the change itself can report.
     func warnOnce(_ text: String)
     func print(_ report: CommandReport) throws
+    /// Passes on the output of the user's own command.
+    func write(output: [LogLine])
     func write(archive: [UInt8]) throws
 
     /// Returns the line that the user types, or throws an error that names `flag` in a script.

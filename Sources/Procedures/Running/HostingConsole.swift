@@ -55,6 +55,12 @@ package struct HostingConsole: FrontEnd {
         for cells in report.table { note(cells.map(\.text.string).joined()) }
     }
 
+    package func write(output: [LogLine]) {
+        for line in output {
+            channel.report(.commandOutput(StyledText(sanitizing: line.text).text))
+        }
+    }
+
     package func write(archive: [UInt8]) throws {
         throw RunError("the console has no stdout: name a file instead of -")
     }

@@ -17,6 +17,8 @@ package struct Outcome: Sendable {
     package static let failed = Outcome(.failed)
 
     package var code: SkepExitCode
+    /// The exit code of the user's own command, which replaces `code`.
+    package var exitStatus: Int32?
     /// The reasons and the notes that precede the report.
     package var lines: [String] = []
     /// The result as a table and as JSON, if the verb has a schema of its own.

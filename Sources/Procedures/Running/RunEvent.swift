@@ -19,7 +19,7 @@ package enum RunEvent: Sendable {
     case risks([Risk], node: String)
     /// The services that the procedure waits for.
     case services([ServiceWatch])
-    /// A line from the user's command of a maintenance.
+    /// A line from the user's own command.
     case commandOutput(SafeText)
     /// An argument is invalid, or names nothing in the cluster.
     case rejected(SafeText)

@@ -18,7 +18,7 @@ package struct RolloutWait: Sendable {
     /// It must be shorter than the grace period that follows a command's timeout.
     private static let inquiry = Duration.seconds(10)
 
-    package let session: any ClusterSession
+    package internal(set) var session: any ClusterSession
     let progress: any FrontEnd
     /// The maximum wait, or `nil` for no limit.
     package var timeout: TimeLimit?

@@ -99,16 +99,15 @@ struct SameWritesTests {
 
     /// The keys and the prompt run the shell's own procedures for these.
     private static let shared = [
-        "cleanup", "deploy", "maintenance", "operations cancel", "operations resume", "recover",
-        "restore",
+        "cleanup", "deploy", "maintenance", "operations cancel", "operations resume", "prune",
+        "pull",
+        "rebalance", "recover", "restore", "retire", "run",
         "volume backup", "volume move", "volume restore",
     ]
-    /// The console has its own code for these, which this test does not compare.
-    private static let uncompared = ["prune", "pull", "rebalance"]
 
     @Test func `every verb is listed`() {
         let missing = Subcommands.changing.filter { name in
-            !(Self.shared + Self.uncompared).contains(name)
+            !Self.shared.contains(name)
                 && !Self.verbs.contains { $0.line.hasPrefix(name + " ") }
         }
         #expect(missing == [])

@@ -96,6 +96,7 @@ extension LabTests {
             return lab.lines("m1", ["service", "ps", "spread"] + running).count { $0 == node }
         }
         try skep.agree(to: "drain w1", "Drain")
+        try skep.see("the node is drained")
         try skep.tasksAgree(of: "spread", "no tasks on w1") { lines in
             Self.all(5, of: "lab/web:1")(lines) && !lines.contains { $0.contains(" w1 ") }
         }

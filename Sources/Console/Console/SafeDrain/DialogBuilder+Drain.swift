@@ -3,6 +3,7 @@ import Cells
 import ClusterSession
 import Localization
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -99,6 +100,7 @@ extension DialogBuilder {
             contents.alternative = .drainNow(node.id, docker: docker(setting: .drain, of: node))
         }
         addVolumeMoves(from: node, to: &contents)
+        if !options.isStrict { contents.offers.append(retirement(of: node)) }
         contents.needsAcceptance = !options.accepted.isEmpty || !servicesWithData(on: node).isEmpty
         // The dialog shows these too, and the drain's page asks again if a task cannot move.
         if options.isStrict {
@@ -110,6 +112,27 @@ extension DialogBuilder {
                 "the node's availability is already \(NodeAvailability.drain.rawValue)"
         }
         return contents
+    }
+
+    private func retirement(of node: Node) -> DialogOffer {
+        var call = SubcommandCall(
+            RetireNode(store.argument(for: node.id)),
+            title: "Retire node \(node.displayName)"
+        )
+        call.needsConfirmation = true
+        let explanation: LocalizedText =
+            "The node's volumes and tasks move away, and it leaves the swarm."
+        return DialogOffer(
+            verb: "Retire",
+            explanation: explanation,
+            change: .subcommand(
+                call,
+                lines: [
+                    explanation,
+                    "The next dialog shows each step. Nothing changes until you confirm it.",
+                ]
+            )
+        )
     }
 
     /// Warns of the services that lose their last task or their data, and returns those risks.

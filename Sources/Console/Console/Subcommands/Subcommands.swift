@@ -13,9 +13,9 @@ enum Subcommands {
         "activate", "cleanup", "demote", "deploy", "drain", "label", "maintenance",
         "operations cancel",
         "operations resume", "promote", "prune", "pull", "rebalance", "recover", "restart",
-        "restore", "rollback",
+        "restore", "retire", "rollback",
         "rollout abort", "rollout pause", "rollout promote", "rollout restart", "rollout resume",
-        "rollout undo",
+        "rollout undo", "run",
         "scale", "set", "stack rm", "stack start", "stack stop", "volume backup", "volume move",
         "volume restore",
     ]
@@ -25,7 +25,7 @@ enum Subcommands {
         "rollout", "services", "stack config", "stack export", "stack specs", "status", "top",
         "upgrade", "wait", "what-if", "why",
     ]
-    static let withoutScreen = ["plan", "set", "wait"]
+    static let withoutScreen = ["plan", "retire", "run", "set", "wait"]
     /// These take over the terminal or change the installation.
     static let onlyInShell = ["completion", "completions", "record", "replay", "serve", "watch"]
 

@@ -1,6 +1,6 @@
 package import Basics
 package import ContainerShell
-import SwarmModel
+package import SwarmModel
 import SwarmStore
 
 // Runs container commands that the simulated shell supports. The command's behavior determines the
@@ -17,8 +17,11 @@ extension Agents {
     /// A command that is still running is then treated as killed.
     private static let lastTurnsMaximum = 2_000
 
+    /// The start of the line that says that a program is beyond the simulated shell.
+    package static let simulatedNotePrefix = "(simulated) "
+
     /// Whether the simulated shell can run the command of a container spec.
-    static func isCommandKnown(_ spec: ContainerSpec) -> Bool {
+    package static func isCommandKnown(_ spec: ContainerSpec) -> Bool {
         guard let word = (spec.command + spec.args).first else { return false }
         if ShellProcess.knows(word, FileTree.base(of: spec.image)) { return true }
         return spec.configs.contains { config in
@@ -186,7 +189,7 @@ extension Agents {
     }
 
     private static func note(_ name: String) -> [UInt8] {
-        Array("(simulated) \(name) now behaves as described in the image catalog\n".utf8)
+        Array("\(simulatedNotePrefix)\(name) now behaves as described in the image catalog\n".utf8)
     }
 
     /// Ends the shell command, and lets the ``ImageProfile`` determine the container's exit and

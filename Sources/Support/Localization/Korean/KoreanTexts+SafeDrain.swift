@@ -44,6 +44,14 @@ extension KoreanTexts {
             중단됨: 정의와 노드는 원래대로이고, 이동한 태스크는 그대로입니다
         stopped; resume it in :operations
             중지되었습니다. :operations에서 재개하세요
+        Retire
+            퇴역
+        Retire node %@
+            노드 %@ 퇴역
+        The node's volumes and tasks move away, and it leaves the swarm.
+            노드의 볼륨과 태스크를 옮긴 뒤 스웜에서 내보냅니다.
+        The next dialog shows each step. Nothing changes until you confirm it.
+            다음 대화 상자에 각 단계가 표시됩니다. 확인하기 전에는 아무것도 바뀌지 않습니다.
         waiting for the replacements
             대체 태스크를 기다리는 중
         cannot move:

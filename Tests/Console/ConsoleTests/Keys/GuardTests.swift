@@ -147,7 +147,10 @@ struct GuardTests {
         #expect(driver.text.contains("Enter: \(verb) · Esc: cancel"))
         driver.type("<enter>")
         #expect(driver.dialog == nil)
-        #expect(driver.takeCommands().count == 1)
+        #expect(
+            screen == "services"
+                ? driver.takeCommands().count == 1 : driver.takeProcedures().count == 1
+        )
     }
 
     @Test func `an open dialog shows why its change is no longer possible`() {

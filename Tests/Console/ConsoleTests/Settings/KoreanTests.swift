@@ -105,7 +105,7 @@ struct KoreanTests {
         #expect(driver.text.contains("노드 node5 드레인"))
         #expect(driver.text.contains("[ 취소 ]  [ 드레인 ]"))
         driver.type("<enter>")
-        #expect(driver.takeCommands().count == 1)
+        #expect(driver.takeProcedures().count == 1)
     }
 
     /// Returns the source's string literals as keys, with `%@` for each value.
