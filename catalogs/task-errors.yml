@@ -7,7 +7,7 @@
 #   unless   The error contains none of these phrases.
 #   inLog    The text can also be one of the container's last log lines.
 #   cause    What went wrong.
-#   fix      What to do. skep replaces NODE and SERVICE, and drops the backticks.
+#   fix      What to do. skep replaces NODE, SERVICE and IMAGE, and drops the backticks.
 #   action   The command that follows the fix: restart, registry-auth, manager, why or logs. With data, a
 #            service that has run on another node gets a constraint for that node in place of the fix.
 #   fixWithMemoryLimit   The fix if the service has a memory limit, which replaces LIMIT.
@@ -22,7 +22,7 @@ Images and registries:
     name: no-such-image
     match: ['No such image: ']
     cause: the node could not pull the image
-    fix: check that the image was pushed under this name, and find the pull error on NODE with `journalctl -u docker`; for a private image, send your registry login
+    fix: see each node's real error with `skep pull IMAGE SERVICE`; for a private image, send your registry login
     action: registry-auth
     samples:
       - text: 'No such image: web:1.0'

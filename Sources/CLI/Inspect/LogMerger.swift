@@ -45,6 +45,11 @@ struct LogMerger: Sendable {
         func flush() throws -> Bool {
             while case let lines = try sorter.take(), !lines.isEmpty {
                 let entries = feed.entries(for: lines)
+                if feed.hasDroppedUnknownLevel {
+                    progress.warnOnce(
+                        "skep: --level leaves out lines whose numeric level skep does not know, and they may be errors. Use --grep instead."
+                    )
+                }
                 if !entries.isEmpty, try !deliver(entries) { return false }
             }
             return true

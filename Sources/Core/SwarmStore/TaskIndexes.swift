@@ -198,6 +198,8 @@ package struct TaskTally: Hashable, Sendable {
     package internal(set) var total = 0
     /// Tasks that are running, regardless of their desired state.
     package internal(set) var running = 0
+    /// Running tasks that are no longer meant to run.
+    package internal(set) var leaving = 0
     /// Tasks whose observed state is `running` or earlier.
     package internal(set) var live = 0
     /// Tasks whose desired state is `running` or earlier, plus the unfinished tasks of jobs.
@@ -215,6 +217,7 @@ package struct TaskTally: Hashable, Sendable {
         let isDesired = task.isDesired
         total = 1
         running = state == .running ? 1 : 0
+        leaving = state == .running && !isDesired ? 1 : 0
         live = state <= .running ? 1 : 0
         desired = isDesired ? 1 : 0
         waiting = isDesired && state <= .pending ? 1 : 0
@@ -224,6 +227,7 @@ package struct TaskTally: Hashable, Sendable {
     static func += (tally: inout Self, more: Self) {
         tally.total += more.total
         tally.running += more.running
+        tally.leaving += more.leaving
         tally.live += more.live
         tally.desired += more.desired
         tally.waiting += more.waiting
@@ -233,6 +237,7 @@ package struct TaskTally: Hashable, Sendable {
     static func -= (tally: inout Self, less: Self) {
         tally.total -= less.total
         tally.running -= less.running
+        tally.leaving -= less.leaving
         tally.live -= less.live
         tally.desired -= less.desired
         tally.waiting -= less.waiting

@@ -37,7 +37,11 @@ extension ClusterSession {
     private func sampleErrors(in cluster: inout ClusterState) async {
         guard cluster.snapshot.lostContact == nil else { return }
         let now = cluster.snapshot.now
-        let services = SampledTasks.recent(in: cluster.store, now: now)
+        let services = SampledTasks.recent(
+            in: cluster.store,
+            now: now,
+            keeping: cluster.releaseErrors
+        )
         cluster.errorSample.forgetTasks(removedFrom: cluster.store)
         let due = cluster.errorSample.due(
             in: services,

@@ -67,10 +67,16 @@ struct CauseChain {
                 parents[index] = (cause, nil)
             } else if finding.failedTask != nil {
                 linkToService(index, service)
-            } else if let cause = infrastructure(of: service) {
+            } else if !hasOwnCause(finding, service), let cause = infrastructure(of: service) {
                 parents[index] = (cause, nil)
             }
         }
+    }
+
+    /// Whether an update has failed on an error that a working node reported, whatever failed later.
+    private func hasOwnCause(_ finding: Finding, _ service: Service) -> Bool {
+        finding.kind == .rollout
+            && ServiceDiagnosis.failedTask(ofUpdate: service, in: store)?.hasFailed == true
     }
 
     /// Returns the finding of the full disk on which the service's latest failure occurred.

@@ -67,6 +67,10 @@ extension Finding {
         if let task, let crash,
             let fix = TaskErrorAdvice(task, errors: crash.errors, in: cluster.store).fix
         {
+            // A restart fails in the same way until the cause is gone.
+            if let restart = fixes.first, restart.steps == [.restart(service: service.name)] {
+                fixes[0] = Fix("\(fix.text); then replace the tasks", restart.steps).needingInput()
+            }
             fixes = fixes.map { $0.steps == logs ? fix : $0 }.withRisks(
                 for: service,
                 in: cluster.store

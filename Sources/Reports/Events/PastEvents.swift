@@ -113,7 +113,10 @@ package struct PastEvents {
             else { continue }
             // An automatic rollback keeps the start time of the update that it undoes.
             moment = max(moment, began)
-            let fields = cluster.differences(from: before.release.spec, to: entry.release.spec)
+            // A release has its latest spec, but a restart can come later and from someone else.
+            var released = entry.release.spec
+            released.task.forceUpdate = before.release.spec.task.forceUpdate
+            let fields = cluster.differences(from: before.release.spec, to: released)
                 .filter { $0.effect != .none }.prefix(3)
             func text(_ summary: (SpecDifference) -> String) -> LocalizedText {
                 "\(name): release \(entry.release.number): \(fields.map(summary).joined(separator: ", "))\(Self.by(entry.author))"

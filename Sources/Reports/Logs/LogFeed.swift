@@ -47,6 +47,8 @@ package struct LogFeed: Sendable {
     private let options: Options
     private var classifier = LogClassifier()
     private var cluster: ClusterState
+    /// Whether the level has left out a line whose own level skep cannot read.
+    package private(set) var hasDroppedUnknownLevel = false
     private var known: Set<LogRequest.Target> = []
     /// The names of the tasks that were seen, because Swarm prunes tasks while their lines arrive.
     private var names: [TaskID: Names] = [:]
@@ -92,9 +94,13 @@ package struct LogFeed: Sendable {
             if let until = options.until, line.moment > until { return nil }
             var level: LogLevel?
             if let lowest = options.level {
-                level = classifier.read(line).level
+                let reading = classifier.read(line)
+                level = reading.level
                 // A line without a node is the engine's report that it cannot read a task's log.
-                guard level.isAtLeast(lowest) || line.isEngineReport else { return nil }
+                guard level.isAtLeast(lowest) || line.isEngineReport else {
+                    if reading.parsed.hasUnknownLevel { hasDroppedUnknownLevel = true }
+                    return nil
+                }
             }
             let text = line.plainText
             guard search?.isFound(in: text) ?? true else { return nil }

@@ -9,6 +9,8 @@ import SwarmStore
 extension RouterCheck {
     var networkMistake: Mistake? {
         let (spec, name) = (route.spec, proxy.spec.name)
+        // The proxy reaches each of its own addresses.
+        if spec.name == name { return nil }
         // A task in its node's own network namespace can reach more than its spec shows.
         guard route.labels.port(of: router) != nil,
             !(networks(of: spec) + networks(of: proxy.spec)).contains(where: \.spec.isNodeLocal)

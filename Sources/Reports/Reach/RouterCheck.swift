@@ -22,8 +22,19 @@ struct RouterCheck {
     let swarm: TraefikRoutes
 
     var mistakes: [Mistake] {
-        [reasonToSkip(route), missingLink, unknownOption].compactMap(\.self) + collisions
+        [missingSocket, reasonToSkip(route), missingLink, unknownOption].compactMap(\.self)
+            + collisions
             + [networkMistake].compactMap(\.self)
+    }
+
+    private var missingSocket: Mistake? {
+        guard proxy.lacksSocket else { return nil }
+        return Mistake(
+            text:
+                "Traefik (\(proxy.spec.name)) cannot read the swarm, because it has no Docker socket",
+            advice:
+                "mount /var/run/docker.sock in \(proxy.spec.name) on a manager, or set the provider's endpoint"
+        )
     }
 
     /// Why the proxy takes nothing from the labels of a service.
@@ -88,6 +99,15 @@ struct RouterCheck {
             return Mistake(
                 text: "TCP router \(name) has no rule",
                 advice: "correct the label \(router.key.label + ".rule")"
+            )
+        }
+        let named = router.list("service") + router.list("middlewares")
+        if !proxy.isOld, !proxy.mayReadContainers,
+            let old = named.first(where: { $0.hasSuffix("@docker") })
+        {
+            return Mistake(
+                text: "router \(name) uses \(old), but Traefik 3 calls that provider swarm",
+                advice: "replace @docker with @swarm"
             )
         }
         let key = undefined(.services, in: "service") ?? undefined(.middlewares, in: "middlewares")

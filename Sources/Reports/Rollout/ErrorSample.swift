@@ -72,16 +72,24 @@ package struct SampledTasks: Sendable {
     }
 
     /// Returns the services that were released in the last hour, the latest first.
-    package static func recent(in store: Store, now: Moment) -> [SampledTasks] {
+    ///
+    /// A service that `known` warns of stays, because only its log can show that the errors have ended.
+    package static func recent(
+        in store: Store,
+        now: Moment,
+        keeping known: [ServiceID: ReleaseErrors] = [:]
+    ) -> [SampledTasks] {
+        func isSuspect(_ service: Service) -> Bool { known[service.id]?.isWarning == true }
         let changed = store.services.filter { service in
-            now - service.meta.updatedAt < recentTime && service.previousSpec != nil
+            (now - service.meta.updatedAt < recentTime || isSuspect(service))
+                && service.previousSpec != nil
                 && store.tally(of: service.id).total <= mostTasks
         }
         var found: [SampledTasks] = []
         for service in changed.sorted(by: { $0.meta.updatedAt > $1.meta.updatedAt })
-        where found.count < serviceLimit {
+        where found.count < serviceLimit || isSuspect(service) {
             guard let tasks = Self(of: service, in: store), let first = tasks.new.first,
-                now - first.meta.createdAt < recentTime,
+                now - first.meta.createdAt < recentTime || isSuspect(service),
                 tasks.old.contains(where: {
                     !$0.spec.value.runsSameContainers(as: first.spec.value)
                 })

@@ -128,7 +128,7 @@ package struct TaskErrorAdvice {
 
     private var nodeName: String { node.isEmpty ? localized("the node") : node }
 
-    private static let placeholders = ["NODE", "SERVICE", "LIMIT"]
+    private static let placeholders = ["NODE", "SERVICE", "LIMIT", "IMAGE"]
 
     /// Returns the key under which a text of the catalog is translated.
     static func translationKey(of template: String) -> String {
@@ -136,7 +136,12 @@ package struct TaskErrorAdvice {
     }
 
     private func text(of template: String) -> LocalizedText {
-        let values = ["NODE": nodeName, "SERVICE": service, "LIMIT": Amount.bytes(memoryLimit)]
+        // An error about an image ends with its name.
+        let image = ImageMessages.short(String(error.split(separator: " ").last ?? ""))
+        let values = [
+            "NODE": nodeName, "SERVICE": service, "LIMIT": Amount.bytes(memoryLimit),
+            "IMAGE": QuotedCommand.quoted(image),
+        ]
         let names = template.split { !$0.isLetter }.compactMap { values[String($0)] }
         return LocalizedText(text: Self.translationKey(of: template), word: nil, names: names)
     }

@@ -216,7 +216,8 @@ import UncheckedWrites
         "drain NODE --safe", "label s_db a=1", "label NODE a=1", "maintenance SIDE -- true",
         "maintenance NODE -- true", "promote SIDE", "prune --yes", "pull plain:1.0", "rebalance",
         "recover", "restart s", "restore BACKUP", "rollout pause s", "rollout restart s",
-        "scale s_db=1", "stack start s", "volume move s_db --to SIDE --yes",
+        "retire NODE --yes", "run s_db -- true", "scale s_db=1", "stack start s",
+        "volume move s_db --to SIDE --yes",
         "volume backup s_db -o BACKUP --yes", "volume restore s_db BACKUP --replace --yes",
     ]
     /// These commands ask for another release, or for the rest of this one.

@@ -12,6 +12,8 @@ import Testing
 
 /// Tests the advice for services that run but get no requests, and for tasks that end in known ways.
 struct ReachTests {
+    private static let socket =
+        "--mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock"
     private static let create = "docker service create -d --name"
     private static let router = "traefik.http.routers.a.rule=Host"
     private static let route =
@@ -25,7 +27,7 @@ struct ReachTests {
             "docker network create -d overlay front && docker network create -d overlay back"
         )
         try swarm.docker(
-            "\(Self.create) proxy --network front traefik:v3.6 --providers.swarm --providers.swarm.exposedByDefault=false"
+            "\(Self.create) proxy --network front \(Self.socket) traefik:v3.6 --providers.swarm --providers.swarm.exposedByDefault=false"
         )
     }
 
@@ -45,7 +47,7 @@ struct ReachTests {
     @Test mutating func `an old Traefik ignores the label of the Swarm provider`() throws {
         try swarm.docker("docker service rm proxy")
         try swarm.docker(
-            "\(Self.create) proxy --network front traefik:v2.11 --providers.docker.swarmMode=true"
+            "\(Self.create) proxy --network front \(Self.socket) traefik:v2.11 --providers.docker.swarmMode=true"
         )
         let flags = "--network front --network back -l traefik.swarm.network=front \(Self.route)"
         try swarm.docker("\(Self.create) site \(flags) plain:1.0")

@@ -13,6 +13,8 @@ import Testing
 /// Tests the model of Traefik, the errors of proxies and the causes of closed ports.
 struct RouteTests {
     private static let create = "docker service create -d --name"
+    private static let socket =
+        "--mount type=bind,src=/var/run/docker.sock,dst=/var/run/docker.sock"
     private static let router = "-l traefik.http.routers.a.rule=Host"
     private static let port = "-l traefik.http.services.a.loadbalancer.server.port=80"
     private static let route = "\(router) \(port)"
@@ -36,7 +38,7 @@ struct RouteTests {
         _ flags: String = "--network front",
         options: String = "--providers.swarm"
     ) throws {
-        try swarm.docker("\(Self.create) \(name) \(flags) traefik:v3.7 \(options)")
+        try swarm.docker("\(Self.create) \(name) \(flags) \(Self.socket) traefik:v3.7 \(options)")
     }
 
     private mutating func site(_ flags: String, named name: String = "site") throws {
@@ -69,6 +71,29 @@ struct RouteTests {
     )
     func `evaluates constraints`(expression: String, expected: Bool?) {
         #expect(TraefikConstraint.matches(expression, labels: ["zone": "a"]) == expected)
+    }
+
+    @Test(arguments: [("", true), ("--providers.swarm.endpoint=tcp://api:2375", false)])
+    mutating func `a proxy needs a socket or an endpoint`(option: String, isBroken: Bool) throws {
+        try swarm.docker(
+            "\(Self.create) edge --network front traefik:v3.7 --providers.swarm \(option)"
+        )
+        try site("--network front \(Self.route)")
+        #expect(
+            problems.map { $0.text.english.contains("no Docker socket") }
+                == (isBroken ? [true] : [])
+        )
+    }
+
+    @Test mutating func `the proxy's own router needs no network label`() throws {
+        try proxy("edge", "--network front -p 80:80 \(Self.route)")
+        #expect(problems == [])
+    }
+
+    @Test mutating func `Traefik 3 has no provider named docker`() throws {
+        try proxy()
+        try site("--network front \(Self.route) -l traefik.http.routers.a.middlewares=auth@docker")
+        #expect(problems.map(\.fixes.text.english) == ["replace @docker with @swarm"])
     }
 
     @Test mutating func `a route that one of two proxies serves is not reported`() throws {

@@ -37,6 +37,8 @@ struct LogLevelTests {
         ("E0103 10:00:00.000001 1 main.go:5] cannot sync", "E"), ("", "-"),
         ("[2027-01-03 10:00:00] app.WARNING: slow [] []", "W"), ("I am here", "-"),
         (#"{"level":3,"msg":"request"}"#, "-"), (#"{"level":0,"msg":"request failed"}"#, "E"),
+        (#"{"reqId":"a","level":4,"app":"core","message":"no disk"}"#, "F"),
+        (#"{"reqId":"a","level":1,"app":"core","message":"login failed"}"#, "I"),
         (#"{"version":"1.1","short_message":"no disk","level":3}"#, "E"),
     ])
     func `a declared level wins over words, and an absent error is none`(

@@ -17,6 +17,7 @@ struct DockerFeature: ConsoleFeature {
             model.handle(docker: id, pieces, status: status)
         case .received(.dockerAsks(let id, let question)):
             return model.handle(docker: id, asks: question)
+        case .received(.editedFile(let path, isChanged: true)): return model.showAgain(file: path)
         case .handled: return model.settleDocker()
         default: break
         }
@@ -42,6 +43,15 @@ struct DockerFeature: ConsoleFeature {
 
 // Handles the output and confirmation dialogs of running docker command lines.
 extension ConsoleModel {
+    /// Replaces the output of `cat` on the page after the user has edited that file.
+    fileprivate mutating func showAgain(file path: String) -> [ConsoleEffect] {
+        guard isDockerSeen, let entry = docker.transcript.entries.last,
+            CommandArguments.split(entry.line.string) == ["cat", path]
+        else { return [] }
+        docker.transcript.removeLast()
+        return (try? runDocker(entry.line.string)) ?? []
+    }
+
     /// Records a command's output and exit code.
     fileprivate mutating func handle(
         docker id: OperationID,

@@ -44,6 +44,8 @@ struct DockerTranscript: Sendable {
         entries.append(Entry(id: id, line: line, startedAt: now, equivalent: equivalent))
     }
 
+    mutating func removeLast() { _ = entries.popLast() }
+
     /// Appends a command's output.
     mutating func add(_ pieces: [ShellRun.Piece], status: Int32?, to id: OperationID) {
         guard let index = entries.lastIndex(where: { $0.id == id }) else { return }

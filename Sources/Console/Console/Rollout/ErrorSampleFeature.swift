@@ -66,7 +66,11 @@ struct ErrorSampleFeature: ConsoleFeature {
         else { return effects }
         let selected = (shown.map { selectedServices(of: $0, in: model) } ?? [])
             .compactMap { store.service($0) }.compactMap { SampledTasks(of: $0, in: store) }
-        let recent = SampledTasks.recent(in: store, now: now)
+        let recent = SampledTasks.recent(
+            in: store,
+            now: now,
+            keeping: model.cluster?.releaseErrors ?? [:]
+        )
         model.errorSample.sample.forgetTasks(removedFrom: store)
         let sample = model.errorSample.sample
         model.errorSample.errors = sample.comparisons(of: recent + selected)

@@ -78,7 +78,10 @@ struct ObservedContainers: Sendable {
                 defer { before = task }
                 if old.contains(task.id) { continue }
                 let last = before?.slotKey == task.slotKey ? before : nil
-                let released = last.flatMap { Self.release(of: task, after: $0, service) }
+                let released = [
+                    last.flatMap { Self.release(of: task, after: $0, service) },
+                    Self.endOfWait(of: task, after: last, in: store),
+                ].compactMap(\.self).max()
                 let index = bySpec.firstIndex { $0.spec == task.spec } ?? bySpec.count
                 if index == bySpec.count { bySpec.append((task.spec, [])) }
                 bySpec[index].tasks.append((task, released))
@@ -130,6 +133,24 @@ struct ObservedContainers: Sendable {
         return ended + delay
     }
 
+    /// Returns when a running task that may have waited for its node could begin to start.
+    ///
+    /// The Engine API does not say when a task got its node, so the node's last change stands in for that.
+    private static func endOfWait(of task: SwarmTask, after last: SwarmTask?, in store: Store)
+        -> Moment?
+    {
+        guard task.state == .running, let node = task.nodeID.flatMap({ store.node($0) }),
+            node.meta.updatedAt > task.milestones.created
+        else { return nil }
+        if let assigned = task.milestones.assigned { return assigned }
+        let running = task.milestones.running ?? task.status.timestamp
+        if node.meta.updatedAt < running { return node.meta.updatedAt }
+        // The node has evicted the same container before, so all of the time can have been a wait.
+        let wasEvicted =
+            last?.state == .shutdown && last?.nodeID == node.id && last?.spec == task.spec
+        return wasEvicted ? running : nil
+    }
+
     private mutating func record(
         _ tasks: [(SwarmTask, released: Moment?)],
         of spec: TaskSpec,
@@ -149,7 +170,7 @@ struct ObservedContainers: Sendable {
             }
             guard task.state == .running else { continue }
             let running = task.milestones.running ?? task.status.timestamp
-            let delayedTo = released.flatMap { $0 > created && $0 < running ? $0 : nil }
+            let delayedTo = released.flatMap { $0 > created && $0 <= running ? $0 : nil }
             let time = running - (delayedTo ?? created) - firstProbe
             guard time > .zero, time <= Self.longest else { continue }
             if delayedTo == nil {

@@ -215,11 +215,19 @@ extension EngineConnection {
         try await jsonIfFound(EngineRequest(.get, "/volumes/\(percentEncoded(name))"))
     }
 
+    /// Tries again for a few seconds, because Swarm may still be removing the container of a stopped task.
     func removeVolume(_ name: String) async throws(EngineError) {
-        do throws(EngineError) {
-            _ = try await send(EngineRequest(.delete, "/volumes/\(percentEncoded(name))"))
-        } catch {
-            guard error.status == 404 else { throw error }
+        let deadline = ContinuousClock.now + .seconds(10)
+        while true {
+            do throws(EngineError) {
+                _ = try await send(EngineRequest(.delete, "/volumes/\(percentEncoded(name))"))
+                return
+            } catch {
+                if error.status == 404 { return }
+                guard error.status == 409, .now < deadline,
+                    (try? await Task.sleep(for: .milliseconds(250))) != nil
+                else { throw error }
+            }
         }
     }
 

@@ -25,7 +25,7 @@ package struct ReplicaCounts: Sendable {
             case .replicatedJob(let concurrent, _): Int(clamping: concurrent)
             case .global, .globalJob: tally.desired
             }
-        lost = tally.live > tally.desired ? Self.lost(of: service.id, in: store) : 0
+        lost = tally.leaving > 0 ? Self.lost(of: service.id, in: store) : 0
         let isFull = mode.replicas.map { Int(clamping: $0) <= tally.desired } ?? false
         ended = isFull ? EndedSlots() : EndedSlots(of: service, in: store)
     }

@@ -42,6 +42,19 @@ package struct TraefikProxy: Sendable {
         options["providers.\(isSwarmMode ? "docker" : "swarm").\(name)"]
     }
 
+    /// Whether it expects Docker's socket at a path that none of its mounts provides.
+    package var lacksSocket: Bool {
+        let endpoint = option("endpoint") ?? "unix:///var/run/docker.sock"
+        guard isConfigKnown, endpoint.hasPrefix("unix://") else { return false }
+        // /var/run is a link to /run.
+        func resolved(_ path: some StringProtocol) -> [Substring] {
+            let parts = String(path).split(separator: "/")
+            return parts.starts(with: ["var", "run"]) ? Array(parts.dropFirst()) : parts
+        }
+        let socket = resolved(endpoint.trimmingPrefix("unix://"))
+        return !spec.task.container.mounts.contains { socket.starts(with: resolved($0.target)) }
+    }
+
     package func exposes(_ labels: TraefikLabels) -> Bool {
         if labels.settings["enable"] != nil { return labels.flag("enable") == true }
         return option("exposedbydefault").flatMap(TraefikLabels.flag) ?? true

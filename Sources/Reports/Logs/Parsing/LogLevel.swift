@@ -46,6 +46,13 @@ package enum LogLevel: UInt8, Comparable, CaseIterable, Sendable {
         }
     }
 
+    /// Nextcloud and ownCloud count up from 0.
+    init?(nextcloud number: Int) {
+        let levels: [LogLevel] = [.debug, .info, .warning, .error, .fatal]
+        guard levels.indices.contains(number) else { return nil }
+        self = levels[number]
+    }
+
     /// Judges a request by its HTTP status.
     init?(status: Int) {
         switch status {

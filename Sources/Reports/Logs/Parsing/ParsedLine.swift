@@ -106,6 +106,11 @@ package struct ParsedLine: Sendable {
         }
     }
 
+    /// Whether the line has a numeric level on a scale that skep cannot tell.
+    var hasUnknownLevel: Bool {
+        !isDeclared && fields.contains { $0.role == .level && Int($0.value) != nil }
+    }
+
     private var declaredLevel: LogLevel? {
         for field in fields where field.role == .level {
             if let level = level(named: field.value) { return level }
@@ -118,7 +123,12 @@ package struct ParsedLine: Sendable {
 
     private func level(named name: String) -> LogLevel? {
         if let number = Int(name) {
-            // Libraries count up or down from 0, and only GELF and syslog's own fields tell which.
+            // Libraries count up or down from 0, and only a format's own fields tell which.
+            if ["reqId", "app"].allSatisfy({ key in fields.contains { $0.key == key } }),
+                number < 10
+            {
+                return LogLevel(nextcloud: number)
+            }
             let isSyslog = { fields.contains { ["short_message", "facility"].contains($0.key) } }
             return number >= 10 || isSyslog() ? LogLevel(number: number) : nil
         }

@@ -24,6 +24,14 @@ extension KoreanTexts {
             프록시 로그
         Published ports and routes without a health check
             헬스 체크가 없는 게시 포트와 경로
+        Traefik (%@) cannot read the swarm, because it has no Docker socket
+            Traefik(%@)에 Docker 소켓이 없어 스웜을 읽을 수 없습니다
+        mount /var/run/docker.sock in %@ on a manager, or set the provider's endpoint
+            매니저에서 %@에 /var/run/docker.sock을 마운트하거나 프로바이더의 endpoint를 설정하세요
+        router %@ uses %@, but Traefik 3 calls that provider swarm
+            라우터 %@{이} %@{을} 사용하지만 Traefik 3에서는 그 프로바이더의 이름이 swarm입니다
+        replace @docker with @swarm
+            @docker를 @swarm으로 바꾸세요
         TCP router %@ has no rule
             TCP 라우터 %@에 규칙이 없습니다
         Traefik (%@) has none of the entry points of router %@

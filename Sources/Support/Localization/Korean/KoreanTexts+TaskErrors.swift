@@ -274,8 +274,8 @@ extension KoreanTexts {
             노드의 커널이 볼륨의 파일 시스템 유형을 지원하지 않습니다
         load the module for that type on %@, for example with modprobe nfs; if type is wrong, or a bind volume lacks o=bind, correct driver_opts and remove the old volume
             %@에서 modprobe nfs 등으로 해당 모듈을 로드하세요. type이 틀렸거나 바인드 볼륨에 o=bind가 없다면 driver_opts를 고치고 이전 볼륨을 삭제하세요
-        check that the image was pushed under this name, and find the pull error on %@ with journalctl -u docker; for a private image, send your registry login
-            이미지를 이 이름으로 푸시했는지 확인하고 %@에서 journalctl -u docker로 풀 오류를 찾으세요. 비공개 이미지라면 레지스트리 로그인 정보를 보내세요
+        see each node's real error with skep pull %@ %@; for a private image, send your registry login
+            노드별 실제 오류는 skep pull %@ %@ 명령으로 확인하세요. 비공개 이미지라면 레지스트리 로그인 정보를 보내세요
         check that the registry is running, check the proxy and firewall of %@, and then replace the tasks
             레지스트리가 실행 중인지, %@의 프록시와 방화벽이 맞는지 확인한 후 태스크를 교체하세요
         check that the service's secrets and configs exist, and then replace the tasks
