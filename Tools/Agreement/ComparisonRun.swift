@@ -204,7 +204,7 @@ struct ComparisonRun {
         }
         try read()
         let prediction = Prediction(dialog: lines)
-        let button = lines.last?.firstMatch(of: #/\[ Cancel \]  \[ (.+?) \]/#)?.1
+        let button = lines.joined().firstMatch(of: #/\[ Cancel \] +\[ (.+?) \]/#)?.1
         if commands.shell == nil, !prediction.isRejected, let button {
             try console.agree(to: String(button))
             try cluster.poll("the confirmed change") {

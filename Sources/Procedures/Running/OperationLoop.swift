@@ -28,8 +28,8 @@ struct OperationLoop<Work: ClusterOperation> {
 
     /// Wraps a step for the operation's page in a console.
     var event: ((OperationStep<Work>) -> RunEvent)?
-    /// Applies a decision from that page.
-    var decide: (Decision, inout OperationRunner<Work>) -> Void = { _, _ in }
+    /// Applies a choice from that page.
+    var decide: (OperationChoice, inout OperationRunner<Work>) -> Void = { _, _ in }
 
     /// Whether a cancellation ends the wait for the responses to the commands in flight.
     var abandonsRequests = false
@@ -71,7 +71,7 @@ struct OperationLoop<Work: ClusterOperation> {
                     "the cluster moved to another point in time: start the operation again"
                 )
             }
-            for decision in channel?.takeDecisions() ?? [] { decide(decision, &runner) }
+            for choice in channel?.takeChoices() ?? [] { decide(choice, &runner) }
             for (effect, result) in effects.takeResults() {
                 runner.operation.finish(effect, result, now: snapshot.now)
             }

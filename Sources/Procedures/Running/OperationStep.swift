@@ -20,7 +20,7 @@ package struct OperationStep<Work: ClusterOperation>: Sendable {
 }
 
 /// What the user tells an operation from its page.
-package enum Decision: Hashable, Sendable {
+package enum OperationChoice: Hashable, Sendable {
     /// Revert the operation's temporary changes.
     case cancel
     case retry
@@ -29,8 +29,8 @@ package enum Decision: Hashable, Sendable {
 }
 
 extension OperationRunner<SafeDrain> {
-    package mutating func apply(_ decision: Decision) {
-        switch decision {
+    package mutating func apply(_ choice: OperationChoice) {
+        switch choice {
         case .cancel: stop(.canceled)
         case .retry: operation.resume()
         case .proceed: operation.drainAnyway()

@@ -7,7 +7,7 @@ package final class RunChannel: Sendable {
         var isStopped = false
         var isConfirmed = false
         var answer: String?
-        var decisions: [Decision] = []
+        var choices: [OperationChoice] = []
         var status = ""
         var singleWarnings: Set<String> = []
         var outcome: Outcome?
@@ -29,13 +29,13 @@ package final class RunChannel: Sendable {
             switch input {
             case .pause(let isPaused): state.isPaused = isPaused
             case .answer(let text): state.answer = text
-            case .decision(let decision): state.decisions.append(decision)
+            case .choice(let choice): state.choices.append(choice)
             case .stop: state.isStopped = true
             }
         }
     }
 
-    func takeDecisions() -> [Decision] { state.withLock { exchange(&$0.decisions, with: []) } }
+    func takeChoices() -> [OperationChoice] { state.withLock { exchange(&$0.choices, with: []) } }
 
     func record(_ outcome: Outcome) { state.withLock { $0.outcome = outcome } }
 

@@ -47,7 +47,7 @@ package struct RunQuestion: Hashable, Sendable {
 package enum RunInput: Hashable, Sendable {
     case pause(Bool)
     case answer(String)
-    case decision(Decision)
+    case choice(OperationChoice)
     /// Stop after the current step.
     case stop
 }

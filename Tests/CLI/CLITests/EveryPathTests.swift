@@ -442,6 +442,15 @@ import UncheckedWrites
             try await Task.sleep(for: .milliseconds(10))
             await console.pass()
         }
+        for _ in 0..<3_000 where verb.table == "nodes" && console.model.isRunningProcedure {
+            if await session.snapshot().store.nodes.contains(where: {
+                $0.spec.availability != .active
+            }) {
+                break
+            }
+            try await Task.sleep(for: .milliseconds(10))
+            await console.pass()
+        }
         await console.end()
         return (text, nil)
     }

@@ -18,7 +18,7 @@ struct ShownOperation<Work: ClusterOperation>: Sendable {
     }
 
     var isRunning: Bool { end == nil }
-    /// Whether the operation can still take a decision.
+    /// Whether the operation can still take a choice.
     var isActive: Bool { isRunning && !runner.isOver }
 
     /// Why the procedure has failed, unless the operation's own state says so.

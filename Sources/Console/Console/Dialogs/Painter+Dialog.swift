@@ -18,11 +18,12 @@ extension Painter {
 
     func layout(of dialog: Dialog) -> DialogLayout {
         let width = min(84, max(20, overlayArea.columns - 4))
-        let fixed = 3 + (dialog.hasField ? 2 : 0)
+        let buttonRows = buttonRows(of: dialog, columns: width - 4).count
+        let fixed = 2 + buttonRows + (dialog.hasField ? 2 : 0)
         let room = overlayArea.rows - fixed - 1
         let lines = DialogText(dialog, in: model, width: width - 4).lines(rows: room)
         let frame = overlayArea.centered(rows: lines.count + fixed + 1, columns: width)
-        let (upper, buttons) = frame.inset(rows: 1, columns: 2).splitBottom(1)
+        let (upper, buttons) = frame.inset(rows: 1, columns: 2).splitBottom(buttonRows)
         let (text, field) = upper.splitBottom(dialog.hasField ? min(2, upper.rows) : 0)
         return DialogLayout(lines: lines, frame: frame, text: text, field: field, buttons: buttons)
     }
@@ -83,8 +84,16 @@ extension Painter {
         return column
     }
 
-    private mutating func drawButtons(_ dialog: Dialog, in rect: Rect) {
-        var buttons: [(Dialog.Focus, LocalizedText)] = [
+    private typealias Button = (focus: Dialog.Focus, verb: LocalizedText)
+
+    /// The width of the buttons with one space between them.
+    private func width(of buttons: [Button]) -> Int {
+        buttons.reduce(-1) { $0 + $1.verb.safe.width + 5 }
+    }
+
+    /// The buttons after the fourth get a row of their own if they do not fit.
+    private func buttonRows(of dialog: Dialog, columns: Int) -> [[Button]] {
+        var buttons: [Button] = [
             (.cancel, "Cancel"), (.accept, dialog.contents.verb),
         ]
         if let alternative = dialog.contents.alternative {
@@ -92,25 +101,33 @@ extension Painter {
         }
         if dialog.contents.offersCanary { buttons.append((.canary, "Canary")) }
         buttons += dialog.contents.offers.enumerated().map { (.offer($0.offset), $0.element.verb) }
-        let spare = rect.columns - buttons.reduce(-1) { $0 + $1.1.safe.width + 5 }
-        let gap = spare < buttons.count - 1 ? 1 : 2
-        let padding = spare < 0 && buttons.count > 4 ? "" : " "
+        guard buttons.count > 4, width(of: buttons) > columns else { return [buttons] }
+        return [Array(buttons[..<4]), Array(buttons[4...])]
+    }
+
+    private mutating func drawButtons(_ dialog: Dialog, in rect: Rect) {
         let focus = dialog.highlighted
+        var row = rect.row - 1
         var column = rect.column
-        for (button, verb) in buttons {
-            let usual = style(of: button, in: dialog)
-            let line = Line(
-                "[\(padding)\(verb.localized)\(padding)]".safe,
-                button == focus ? .cursor : usual,
-                button == focus ? .bold : []
-            )
-            let area = Rect(row: rect.row, column: column, rows: 1, columns: line.width)
-            hits.add(area.intersection(rect), .button(button))
-            column = grid.write(line, row: rect.row, column: column, in: rect) + gap
+        for buttons in buttonRows(of: dialog, columns: rect.columns) {
+            let gap = rect.columns - width(of: buttons) < buttons.count - 1 ? 1 : 2
+            row += 1
+            column = rect.column
+            for (button, verb) in buttons {
+                let usual = style(of: button, in: dialog)
+                let line = Line(
+                    "[ \(verb.localized) ]".safe,
+                    button == focus ? .cursor : usual,
+                    button == focus ? .bold : []
+                )
+                let area = Rect(row: row, column: column, rows: 1, columns: line.width)
+                hits.add(area.intersection(rect), .button(button))
+                column = grid.write(line, row: row, column: column, in: rect) + gap
+            }
         }
         let hint = advice(dialog).safe
         guard column + hint.width <= rect.endColumn else { return }
-        grid.write(hint, row: rect.row, column: rect.endColumn - hint.width, role: .dim, in: rect)
+        grid.write(hint, row: row, column: rect.endColumn - hint.width, role: .dim, in: rect)
     }
 
     /// No button is green, because a forecast that shows its harm can arrive later.

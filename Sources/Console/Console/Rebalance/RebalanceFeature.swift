@@ -50,7 +50,7 @@ extension ConsoleModel {
         guard let id = rebalances.last?.id else { return [] }
         rebalances.last?.runner.stop(.canceled)
         refreshText()
-        return [.input(.decision(.cancel), to: id)]
+        return [.input(.choice(.cancel), to: id)]
     }
 
     /// Reports a rebalance that an earlier console started but did not finish.

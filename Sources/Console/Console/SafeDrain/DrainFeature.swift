@@ -81,13 +81,13 @@ extension ConsoleModel {
         )
     }
 
-    /// Passes a decision to the drain on the visible page.
-    mutating func steerDrain(_ decision: Decision) -> [ConsoleEffect] {
+    /// Passes a choice to the drain on the visible page.
+    mutating func steerDrain(_ choice: OperationChoice) -> [ConsoleEffect] {
         guard let drain = shownDrain else { return [] }
         // The page responds before the drain's next step.
-        drains.runs[drain.runner.node]?.runner.apply(decision)
+        drains.runs[drain.runner.node]?.runner.apply(choice)
         refreshText()
-        return [.input(.decision(decision), to: drain.id)]
+        return [.input(.choice(choice), to: drain.id)]
     }
 
     /// The drain on the visible page.

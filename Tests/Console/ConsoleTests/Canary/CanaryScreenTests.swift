@@ -39,10 +39,11 @@ struct CanaryScreenTests {
     {
         live.command(command)
         let dialog = try #require(live.driver.dialog)
-        let buttons = [Dialog.Focus.cancel, .accept, .alternative, .canary].filter {
-            ($0 != .alternative || dialog.contents.alternative != nil)
-                && ($0 != .canary || dialog.contents.offersCanary)
-        }
+        let buttons =
+            [Dialog.Focus.cancel, .accept, .alternative, .canary].filter {
+                ($0 != .alternative || dialog.contents.alternative != nil)
+                    && ($0 != .canary || dialog.contents.offersCanary)
+            } + dialog.contents.offers.indices.map(Dialog.Focus.offer)
         let start = try #require(buttons.firstIndex(of: dialog.highlighted))
         for presses in 1...buttons.count {
             live.type(step == 1 ? "<tab>" : "<shift-tab>")

@@ -473,7 +473,9 @@ extension LiveCluster {
         let own = try networks.map { try attachment(to: $0) }
         try create("proxy", replicas: 2, image: "traefik:v3.6") { spec in
             spec.task.networks = [front]
-            spec.task.container.environment = ["TRAEFIK_PROVIDERS_SWARM_ENDPOINT=tcp://api:2375"]
+            spec.task.container.environment = [
+                "TRAEFIK_PROVIDERS_SWARM_ENDPOINT=tcp://10.0.0.9:2375"
+            ]
         }
         try createPair { spec in
             spec.task.networks = own

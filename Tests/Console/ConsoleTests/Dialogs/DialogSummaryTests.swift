@@ -24,7 +24,8 @@ struct DialogSummaryTests {
         live.command("drain node2")
         live.run(.seconds(1))
         #expect(
-            live.text.contains("web1 1 1 1 1 moved to node1") && live.text.contains("Enter: drain")
+            live.text.contains("web1 1 1 1 1 moved to node1")
+                && live.driver.dialog?.focus == .accept
         )
         live.type("<right>")
         #expect(live.text.contains("▲ web1 will be down"))

@@ -31,8 +31,8 @@ struct MoveStandIn {
                 let plan = RebalancePlan(store, only: rebalance.service.flatMap { ServiceID($0) })
                 rebalances[id] = OperationRunner(Rebalance(plan))
             }
-        case .input(.decision(let decision), let id):
-            drains[id]?.apply(decision)
+        case .input(.choice(let choice), let id):
+            drains[id]?.apply(choice)
             rebalances[id]?.stop(.canceled)
         default: break
         }
@@ -66,14 +66,17 @@ struct MoveStandIn {
 }
 
 extension ConsoleDriver {
-    /// Runs one step of the drains and rebalances on the cluster, and shows the result a second later.
+    /// Runs the drains and rebalances on the cluster, and shows the result a second later.
     mutating func stepMoves(on builder: inout ClusterBuilder) {
         for effect in takeEffects() { moves.take(effect, in: builder.store) }
-        let messages = moves.step(builder.snapshot) { admitted in
-            builder.apply(admitted.command)
-            return .success(CommandOutcome())
+        // A procedure takes its next step as soon as it has seen its writes.
+        for _ in 0..<2 {
+            let messages = moves.step(builder.snapshot) { admitted in
+                builder.apply(admitted.command)
+                return .success(CommandOutcome())
+            }
+            for message in messages { send(message) }
         }
-        for message in messages { send(message) }
         builder.pass(.seconds(1))
         show(builder)
     }

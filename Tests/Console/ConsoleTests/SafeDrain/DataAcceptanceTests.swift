@@ -26,9 +26,9 @@ struct DataAcceptanceTests {
         driver.command(line)
         #expect(driver.text.contains("anyway ]"))
         driver.type("<enter>")
-        #expect(driver.takeCommands() == [])
+        #expect(driver.takeProcedures().isEmpty)
         driver.type("<tab><enter>")
-        #expect(driver.takeCommands().count == 1)
+        #expect(driver.takeProcedures().count == 1)
     }
 
     @Test func `the dialog reports each risk of the subcommand once`() throws {
