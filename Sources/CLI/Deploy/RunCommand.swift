@@ -9,7 +9,8 @@ struct RunCommand: ScriptCommand {
         abstract: "Run a one-off command with a service's image and settings.",
         discussion: """
             Runs the command in a temporary job that has the service's image, environment, \
-            networks, secrets, configs and volumes, but gets no traffic. It prints the output, \
+            networks, secrets, configs and volumes, but gets no traffic. As in docker run, the \
+            command becomes the arguments of the entrypoint, if there is one. skep prints the output, \
             removes the job, and exits with the command's exit code.
 
             Examples:

@@ -63,7 +63,11 @@ final class ProgressLine: FrontEnd {
         for line in lines {
             let text = TerminalText(quoting: line.text + "\n")
             if line.stream == .stdout, hasStdout {
-                _ = StandardOutput.send(text)
+                guard StandardOutput.send(text) != 0 else { continue }
+                // Ending a migration halfway would do more harm than losing its output.
+                warnOnce(
+                    "skep: cannot write the output, but the command continues. Press Ctrl-C to stop it."
+                )
             } else {
                 StandardOutput.writeError(text)
             }

@@ -92,10 +92,13 @@ struct DrainRunner: Sendable {
         loop.event = RunEvent.drain
         loop.decide = { $1.apply($0) }
         var clock = ProgressClock()
+        var wasHeld = false
         loop.report = { [loop] runner, snapshot in
             loop.show(runner, snapshot)
             observe(node, moving: runner.moves.map(\.service), in: snapshot, &clock)
-            if runner.needsDecision { clock.noteProgress(at: snapshot.now) }
+            // The time that the user takes to answer is no stall.
+            if wasHeld { clock.noteProgress(at: snapshot.now) }
+            wasHeld = runner.needsDecision
             if wait.hasStalled(clock, now: snapshot.now) {
                 runner.stop(.stalled(ProgressClock.timeout))
             }

@@ -53,13 +53,17 @@ package struct RetireNode: SubcommandProcedure {
         _ context: RunContext
     ) async throws -> Outcome {
         for move in check.moves {
-            // An earlier move can have used up the room on the planned target.
             let store = await context.session.snapshot().store
-            let plan = try VolumeMovePlan(retiring: node, volume: move.volumes[0], in: store)
+            let volume = move.volumes[0]
+            let confirmed = store.node(move.target.id).flatMap {
+                try? VolumeMovePlan(keepingCopiesOf: volume, to: $0, in: store)
+            }
+            // An earlier move can have used up the room on that target.
+            let plan = try confirmed ?? VolumeMovePlan(retiring: node, volume: volume, in: store)
             let runner = VolumeRunner(
                 nodes: context.nodes,
                 engines: engines,
-                volume: move.volumes[0],
+                volume: volume,
                 accepted: context.accepted
             )
             let outcome = try await runner.move(plan, isDryRun: false, asks: false)

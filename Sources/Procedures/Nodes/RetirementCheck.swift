@@ -28,11 +28,17 @@ struct RetirementCheck {
             return
         }
         do { try await departure.findEngines(engines, in: context.session) } catch {
-            obstacles.append(errorText(error))
+            obstacles += [
+                errorText(error), "Restore the connection, and test it with skep access.",
+            ]
+            return
         }
         let withData = await checkData(engines, in: context)
         try await checkTasks(besides: withData, in: context)
 
+        let store = await context.session.snapshot().store
+        let jobs = Self.drain(of: node, in: context).awaitedRuns(on: node, in: store)
+        if !jobs.isEmpty { steps.append("wait for \(Amount.list(jobs)) to exit") }
         if node.spec.availability != .drain { steps.append("drain \(name)") }
         if node.manager != nil {
             steps.append("demote \(name): \(managers.text) → \(managers.demoting(node).text)")
@@ -119,9 +125,17 @@ struct RetirementCheck {
             by: Self.drain(of: node, in: context),
             needsForecast: false
         )
-        for risk in check.refused where !moving.contains(risk.service ?? "") { add(risk) }
+        let snapshot = await context.session.snapshot()
+        let store = snapshot.store
+        // A move that an earlier retirement has begun is continued, and is not in the way.
+        let holder = ChangePlan(using: [.node(node.id)], by: Requester(.drain), in: snapshot)
+            .refusals.first?.claim
+        let resumesHolder =
+            holder?.kind == .volumeMove && moves.contains { $0.service.id == holder?.service }
+        for risk in check.refused where !moving.contains(risk.service ?? "") {
+            if risk.kind != .operation || !resumesHolder { add(risk) }
+        }
         // A drain ignores a service that has no task now, but this node never returns.
-        let store = await context.session.snapshot().store
         for service in store.services where service.isBound(to: node.id, in: store) {
             let risk = Risk(
                 .blocked(.constraint),
@@ -147,12 +161,32 @@ extension VolumeMovePlan {
     /// Plans a move off a node: to the target of an interrupted move, or else to the emptiest node.
     init(retiring node: Node, volume: String, in store: Store) throws {
         let service = try Self.service(of: volume, in: store)
-        let target =
-            service.spec.marker?.destination.flatMap { store.node($0) }
-            ?? Self.suggestedTarget(for: volume, of: service, on: node.id, in: store)
-            // Any other node gets the rejection that explains why there is no target.
-            ?? store.nodes.first { $0.id != node.id && $0.acceptsNewTasks }
-        guard let target else { throw RunError("no other node accepts tasks") }
+        if let target = service.spec.marker?.destination.flatMap({ store.node($0) }) {
+            try self.init(volume: volume, to: target, in: store)
+            return
+        }
+        let targets = store.nodes.filter { $0.id != node.id && $0.acceptsNewTasks }
+            .sorted { store.tally(on: $0.id).live < store.tally(on: $1.id).live }
+        var rejection: (any Error)?
+        for target in targets {
+            do {
+                self = try VolumeMovePlan(keepingCopiesOf: volume, to: target, in: store)
+                return
+            } catch {
+                rejection = rejection ?? error
+            }
+        }
+        throw rejection ?? RunError("no other node accepts tasks")
+    }
+
+    /// Plans a move that replaces no old copy, because a retirement deletes no data.
+    init(keepingCopiesOf volume: String, to target: Node, in store: Store) throws {
         try self.init(volume: volume, to: target, in: store)
+        guard !replaced.isEmpty, service.spec.marker == nil else { return }
+        let move: QuotedCommand =
+            "skep volume move \(volume) --to \(store.argument(for: target.id))"
+        throw RunError(
+            "\(target.displayName) has an old copy. To replace it, first run: \(move.text)"
+        )
     }
 }

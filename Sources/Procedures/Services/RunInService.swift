@@ -10,6 +10,8 @@ import SwarmStore
 
 /// Runs one command in a temporary job that has a service's image and settings.
 package struct RunInService: Procedure {
+    private static let stopTimeout = Duration.seconds(60)
+
     private let name: String
     private let command: [String]
 
@@ -17,6 +19,9 @@ package struct RunInService: Procedure {
         self.name = name
         self.command = command
     }
+
+    /// An interrupted command gets its grace period to stop.
+    package var shutdownTime: Duration { Self.stopTimeout + .usualShutdown }
 
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress) = (context.session, context.progress)
@@ -88,6 +93,7 @@ package struct RunInService: Procedure {
     /// Prints the output of the job's task until it has ended.
     private func follow(_ job: ServiceID, in context: RunContext) async throws -> Outcome {
         let started = try await task(of: job, in: context) { $0.state >= .running }
+        context.progress.show("", changes: [])
         context.progress.end()
         let output = TaskOutput(of: started.id, in: context.session, to: context.progress)
         let following = Task { await output.print(follows: true) }
@@ -156,15 +162,36 @@ package struct RunInService: Procedure {
 
     private func remove(_ job: ServiceID, named name: String, in context: RunContext) async {
         // The job is this command's own, and an interruption asks to stop it.
+        let isRunning = await context.session.snapshot().store.tasks(of: job).contains(
+            where: \.isLive
+        )
         let requester = Requester(accepting: [RiskAcceptance(.job), RiskAcceptance(.data)])
         do throws(EngineError) {
             try await context.session.submit(.removeService(job), by: requester)
+            if isRunning { await waitForExit(of: job, in: context) }
         } catch {
             if error.status == 404 { return }
             context.progress.warn(
                 "skep: cannot remove job \(name): \(error.message). Run skep cleanup later."
             )
         }
+    }
+
+    private func waitForExit(of job: ServiceID, in context: RunContext) async {
+        context.progress.show("stopping the command")
+        let deadline = ContinuousClock.now + Self.stopTimeout
+        var hasExited = false
+        try? await context.nodes.wait { snapshot in
+            let tasks = snapshot.store.tasks(of: job)
+            hasExited = !tasks.contains(where: \.isLive)
+            let isUnreachable = tasks.compactMap(\.nodeID).contains {
+                snapshot.store.node($0)?.status.state != .ready
+            }
+            return hasExited || isUnreachable || .now > deadline
+        }
+        context.progress.warn(
+            hasExited ? "The command was stopped." : "The command may still be running."
+        )
     }
 }
 

@@ -101,7 +101,9 @@ struct VolumeRunner: Sendable {
         }
         if !plan.isSwitched {
             progress.note(
-                "\(name) is running on \(target) after \(Self.text(.now - start)) of downtime"
+                plan.service.userSpec.mode.replicas == 0
+                    ? "\(name) stays stopped, and its data is now on \(target)"
+                    : "\(name) is running on \(target) after \(Self.text(.now - start)) of downtime"
             )
             progress.note(
                 "\(source) still has the old data. Remove it with docker volume rm when you no longer need it."

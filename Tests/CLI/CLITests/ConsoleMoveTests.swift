@@ -112,7 +112,6 @@ struct ConsoleMoveTests {
         try await play { scene in
             try await scene.holdDrain()
             await scene.session.host.skip(ProgressClock.timeout * 2)
-            try await Task.sleep(for: .milliseconds(50))
             try await scene.set(.active, of: "node1")
             await scene.console.press(.character("r"))
             try await scene.see("node node3 was drained safely")

@@ -60,6 +60,16 @@ import Testing
         }
     }
 
+    @Test func `replaces no old copy of a volume`() async throws {
+        try await FastSwarm.play(workers: 1) { swarm in
+            try await createDatabase(on: "node1", in: swarm)
+            #expect(await swarm.skep("volume move data --to node2 --yes").code == 0)
+            let result = await swarm.skep("retire node2 --yes")
+            #expect(result.code == 1 && result.text.contains("node1 has an old copy"))
+            #expect(await swarm.nodes(of: "db") == ["node2"])
+        }
+    }
+
     @Test func `keeps the last manager`() async throws {
         try await FastSwarm.play { swarm in
             #expect(await swarm.skep("retire node1 --yes").code == 1)

@@ -65,6 +65,25 @@ import UncheckedWrites
         }
     }
 
+    @Test func `a run is the only writer of a stopped service's volume`() async throws {
+        try await FastSwarm.play { swarm in
+            try await swarm.create("files") {
+                $0.task.container.mounts = [Mount(source: "files", target: "/files")]
+            }
+            #expect(await swarm.skep("run files -- true").code == 1)
+            #expect(await swarm.skep("scale files=0").code == 0)
+            let run = Task { await swarm.skep("run files -- sleep 100000") }
+            try await swarm.wait { $0.allTasks.contains { $0.state == .running } }
+            for line in ["run files -- true", "scale files=1"] {
+                let result = await swarm.skep(line)
+                #expect(result.code == 1 && result.text.contains("--accept data:files"), "\(line)")
+            }
+            run.cancel()
+            _ = await run.value
+            #expect(await !swarm.store.allTasks.contains(where: \.isLive))
+        }
+    }
+
     @Test func `a simulation says that it cannot run a program`() async throws {
         try await FastSwarm.play { swarm in
             try await swarm.create("web", image: "plain:1.0")

@@ -22,10 +22,24 @@ extension LabTests {
                 #expect(lines.contains("blue hidden"))
                 #expect(lines.compactMap { Int($0) } == Array(1...5000))
                 #expect(lab.lines("m1", "service", "ls", "--format", "{{.Name}}") == ["web"])
+
+                try lab.skepOverTLS(
+                    "run",
+                    "web",
+                    "--timeout",
+                    "8s",
+                    "--",
+                    "sleep",
+                    "999",
+                    code: 124
+                )
+                for node in lab.nodes {
+                    #expect(lab.lines(node, "ps", "-qf", "name=web-run") == [])
+                }
             }
         }
 
-        @Test func `the attached manager is retired with its data, which also stays on its disk`()
+        @Test func `the attached manager is retired with its data, also after a kill`()
             throws
         {
             try Lab.disposable(nodes: Lab.threeNodes) { lab in
@@ -37,6 +51,16 @@ extension LabTests {
                     docker exec $(docker ps -qf name=db) sh -c 'echo kept >/data/row'
                     """
                 )
+                try lab.killSkep("retire", "m1", "--yes") {
+                    lab.lines(
+                        "m1",
+                        "service",
+                        "inspect",
+                        "db",
+                        "-f",
+                        "{{.Spec.Mode.Replicated.Replicas}}"
+                    ) == ["0"]
+                }
                 try lab.skepOverTLS("retire", "m1", "--yes")
 
                 let format = "{{.Hostname}} {{.Status}}"

@@ -94,7 +94,13 @@ extension ConsoleModel {
             return ask(canary, input: dialog.field.text, origin: dialog.origin)
         }
         if case .offer(let index) = dialog.focus {
-            return ask(dialog.contents.offers[index].change, origin: dialog.origin)
+            let change = dialog.contents.offers[index].change
+            // The preview of such a subcommand is its dialog.
+            guard case .subcommand(let call, _, _) = change, call.needsConfirmation else {
+                return ask(change, origin: dialog.origin)
+            }
+            layer = nil
+            return begin(call, origin: dialog.origin)
         }
         let lacksForecast = isForecastLate && dialog.isReady && !dialog.skipsForecast
         if dialog.isUnread || lacksForecast, dialog.focus != .cancel {

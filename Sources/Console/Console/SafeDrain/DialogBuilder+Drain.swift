@@ -120,18 +120,10 @@ extension DialogBuilder {
             title: "Retire node \(node.displayName)"
         )
         call.needsConfirmation = true
-        let explanation: LocalizedText =
-            "The node's volumes and tasks move away, and it leaves the swarm."
         return DialogOffer(
             verb: "Retire",
-            explanation: explanation,
-            change: .subcommand(
-                call,
-                lines: [
-                    explanation,
-                    "The next dialog shows each step. Nothing changes until you confirm it.",
-                ]
-            )
+            explanation: "The node's volumes and tasks move away, and it leaves the swarm.",
+            change: .subcommand(call)
         )
     }
 

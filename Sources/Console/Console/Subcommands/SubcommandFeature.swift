@@ -19,6 +19,8 @@ struct SubcommandRun: Sendable {
     fileprivate(set) var risks: [(text: String, acceptance: RiskAcceptance)] = []
     fileprivate(set) var services: [ServiceWatch] = []
     fileprivate(set) var exitCode: SkepExitCode?
+    /// The exit code of the user's own command.
+    fileprivate(set) var exitStatus: Int32?
     fileprivate(set) var isPaused = false
     fileprivate(set) var isStopping = false
     fileprivate var isCanceled = false
@@ -51,6 +53,7 @@ struct SubcommandRun: Sendable {
             risks += new.map { ($0.message, $0.acceptance(on: node)) }
         case .ended(let outcome):
             exitCode = outcome.code
+            exitStatus = outcome.exitStatus
             question = nil
         }
         if lines.count > Self.maximumLines { lines.removeFirst(Self.maximumLines / 10) }

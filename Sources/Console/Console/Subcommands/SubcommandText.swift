@@ -30,7 +30,9 @@ extension SubcommandRun {
         case .changes: return [Line("✓ \(call.title): no changes were made", .ok)]
         case .interrupted: return [Line("▲ \(call.title): stopped", .warn)]
         case let code?:
-            return [Line("✗ \(call.title): failed with exit code \(code.rawValue)", .bad)]
+            return [
+                Line("✗ \(call.title): failed with exit code \(exitStatus ?? code.rawValue)", .bad)
+            ]
         case nil where isStopping: return [Line("stopping …", .warn)]
         case nil where question != nil: return [Line("waiting for your confirmation", .accent)]
         case nil:

@@ -19,7 +19,7 @@ extension WriteEffect {
         let isConsented = spec.hasDisposableData
         return isConsented
             ? []
-            : [discard, swappedStorage(location), slowStop].compactMap(\.self)
+            : [discard, swappedStorage(location), slowStop, oneOffWriter].compactMap(\.self)
                 + slotHazards(location)
     }
 
@@ -40,6 +40,15 @@ extension WriteEffect {
             "\(service.name) has its database in \(mount.name), which it would no longer mount.",
             unless:
                 "Check the name of the volume and the variables in its path, or copy the data first."
+        )
+    }
+
+    private var oneOffWriter: Hazard? {
+        guard startsService, let job = OneOffJob.writer(to: service, in: store) else { return nil }
+        return Hazard(
+            .secondWriter,
+            "\(job.name) of skep run is using the data of \(service.name).",
+            unless: "Wait until that run has ended."
         )
     }
 

@@ -62,9 +62,10 @@ package struct OneOffJob: Sendable {
         return ServiceSpec(
             name: "\(original.name.prefix(longestPrefix))-run-\(tag)",
             // The data belongs to the service, so the job needs no pin and no record.
-            labels: [label: original.name, DataMount.label: "any"],
+            labels: [label: original.name, Workload.label: "one-shot", DataMount.label: "any"],
             task: task,
-            mode: .replicatedJob(maxConcurrent: 1, totalCompletions: 1)
+            // Engine 20.10 does not stop the task of a removed service in job mode.
+            mode: .replicated(replicas: 1)
         )
     }
 
@@ -92,22 +93,34 @@ package struct OneOffJob: Sendable {
         let (service, spec) = (location.service, location.service.userSpec)
         let volumes = DataUse.exclusiveVolumes(of: spec)
         let isRunning = location.store.tasks(of: service.id).contains(where: \.isLive)
-        let addsWriter = isRunning && spec.update?.order != .startFirst
+        let hasOtherRun = writer(to: service, in: location.store) != nil
+        let addsWriter = isRunning && spec.update?.order != .startFirst || hasOtherRun
         guard !volumes.isEmpty, location.isDatabase || addsWriter else { return nil }
         return Refusal(
             .secondWriter,
             "The command could write to volume \(Amount.list(volumes)), which has the data of \(service.name).",
             service: service.name,
-            remedy: isRunning
-                ? "To run it in the service's own container, use skep exec \(service.name)."
-                : "Back up the volume first."
+            remedy: hasOtherRun
+                ? "Wait until the other skep run has ended."
+                : isRunning
+                    ? "To run it in the service's own container, use skep exec \(service.name)."
+                    : "Back up the volume first."
         )
+    }
+
+    /// Returns the job that is using a service's volumes, if they allow only one writer.
+    static func writer(to service: Service, in store: Store) -> Service? {
+        guard !DataUse.exclusiveVolumes(of: service.spec).isEmpty else { return nil }
+        return all(in: store).first { job in
+            job.spec.labels[label] == service.name
+                && store.tasks(of: job.id).contains(where: \.isLive)
+        }
     }
 
     /// Returns the jobs of all runs, including those whose skep was killed.
     package static func all(in store: Store) -> [Service] {
         store.services.filter { job in
-            guard job.spec.mode.isJob, let name = job.spec.labels[label] else { return false }
+            guard let name = job.spec.labels[label] else { return false }
             return job.name.hasPrefix("\(name.prefix(longestPrefix))-run-")
         }
     }

@@ -136,6 +136,10 @@ extension KoreanTexts {
             %@{은} 중지에 1분 넘게 걸릴 수 있어 skep이 먼저 0으로 스케일하고 기다립니다. 중단되면 skep scale %@=1로 시작하세요.
         %@ can take over a minute to stop, and Swarm then starts a second task on the same data.
             %@{은} 중지에 1분 넘게 걸릴 수 있으며, 그러면 Swarm이 같은 데이터에서 두 번째 태스크를 시작합니다.
+        %@ of skep run is using the data of %@.
+            skep run의 %@{이} %@의 데이터를 사용 중입니다.
+        Wait until that run has ended.
+            그 실행이 끝날 때까지 기다리세요.
         Stop the service first, and start it after the change.
             먼저 서비스를 중지하고 변경한 뒤에 시작하세요.
         %@: only skep returns each slot to its own volume. Start it with skep before the next deployment.

@@ -50,8 +50,6 @@ extension KoreanTexts {
             노드 %@ 퇴역
         The node's volumes and tasks move away, and it leaves the swarm.
             노드의 볼륨과 태스크를 옮긴 뒤 스웜에서 내보냅니다.
-        The next dialog shows each step. Nothing changes until you confirm it.
-            다음 대화 상자에 각 단계가 표시됩니다. 확인하기 전에는 아무것도 바뀌지 않습니다.
         waiting for the replacements
             대체 태스크를 기다리는 중
         cannot move:

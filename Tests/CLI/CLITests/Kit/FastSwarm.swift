@@ -36,7 +36,7 @@ struct FastSwarm {
             _ = try await session.perform(.addNode(NewNode(hostname: "node\(number)", role: role)))
         }
         await session.host.skip(.seconds(30))
-        try await session.setClock(ClockState(speed: 50))
+        try await session.setClock(ClockState(speed: 25))
         try await story(FastSwarm(session: session))
         await session.close()
     }
