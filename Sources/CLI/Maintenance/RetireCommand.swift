@@ -3,7 +3,7 @@ import Grammar
 import Operations
 import Procedures
 
-/// `skep retire`: takes a node out of the swarm for good.
+/// `skep retire`: removes a node from the swarm permanently.
 struct RetireCommand: ScriptCommand {
     static let configuration = CommandConfiguration(
         commandName: "retire",

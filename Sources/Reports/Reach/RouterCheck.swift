@@ -22,19 +22,9 @@ struct RouterCheck {
     let swarm: TraefikRoutes
 
     var mistakes: [Mistake] {
-        [missingSocket, reasonToSkip(route), missingLink, unknownOption].compactMap(\.self)
+        [reasonToSkip(route), missingLink, unknownOption].compactMap(\.self)
             + collisions
             + [networkMistake].compactMap(\.self)
-    }
-
-    private var missingSocket: Mistake? {
-        guard proxy.lacksSocket else { return nil }
-        return Mistake(
-            text:
-                "Traefik (\(proxy.spec.name)) cannot read the swarm, because it has no Docker socket",
-            advice:
-                "mount /var/run/docker.sock in \(proxy.spec.name) on a manager, or set the provider's endpoint"
-        )
     }
 
     /// Why the proxy takes nothing from the labels of a service.

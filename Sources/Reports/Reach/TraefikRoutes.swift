@@ -44,7 +44,29 @@ struct TraefikRoutes {
         }
     }
 
-    var problems: [ReachProblem] {
+    var problems: [ReachProblem] { proxyProblems + routeProblems }
+
+    /// The problem is uncertain, because an image's entrypoint can provide the socket.
+    private var proxyProblems: [ReachProblem] {
+        proxies.filter(\.lacksSocket).compactMap { proxy in
+            let served = routes.filter { !$0.labels.routers.isEmpty && proxy.selects($0) != false }
+            if served.isEmpty { return nil }
+            let name = proxy.spec.name
+            return ReachProblem(
+                step: .uncertainRoute,
+                service: name,
+                affected: ([name] + served.map(\.spec.name)).uniqued(),
+                text: "Traefik (\(name)) cannot read the swarm, because it has no Docker socket",
+                fixes: [
+                    Fix(
+                        "mount /var/run/docker.sock in \(name) on a manager, or set the provider's endpoint"
+                    )
+                ]
+            )
+        }
+    }
+
+    private var routeProblems: [ReachProblem] {
         routes.filter { $0.spec.mode.replicas != 0 }.compactMap { route in
             guard let found = mistake(of: route) else { return nil }
             let (mistake, edits) = checkingFix(of: found, on: route.spec)

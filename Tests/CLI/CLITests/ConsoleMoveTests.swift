@@ -1,4 +1,3 @@
-import Agents
 import Basics
 import Cells
 import ClusterSession
@@ -16,28 +15,13 @@ import UncheckedWrites
 
 /// Runs the console's drains, rebalances, pulls and prunes on a simulated cluster, with their procedures.
 struct ConsoleMoveTests {
-    /// A console on three nodes. Each runs one task of `web`.
+    /// A console on three nodes, each of which runs one task of `web`.
     private struct Scene {
         let session: HostSession
         var console: HeadlessConsole
 
         init() async throws {
-            var configuration = HostConfiguration(
-                storage: .memory,
-                name: "test",
-                seed: 7,
-                catalog: .standard
-            )
-            configuration.preloadsImages = true
-            session = HostSession(try await ClusterHost.open(configuration))
-            try await session.setClock(ClockState(isPaused: true))
-            for number in 1...3 {
-                let role: NodeRole = number == 1 ? .manager : .worker
-                _ = try await session.perform(
-                    .addNode(NewNode(hostname: "node\(number)", role: role))
-                )
-            }
-            await session.host.skip(.seconds(20))
+            session = try await FastSwarm.open(clock: ClockState(isPaused: true))
             let task = TaskSpec(container: ContainerSpec(image: "plain:1.0"))
             _ = try await session.perform(
                 .createService(ServiceSpec(name: "web", task: task, mode: .replicated(replicas: 3)))

@@ -135,7 +135,7 @@ struct ObservedContainers: Sendable {
 
     /// Returns when a running task that may have waited for its node could begin to start.
     ///
-    /// The Engine API does not say when a task got its node, so the node's last change stands in for that.
+    /// The Engine API does not say when a task got its node, so this uses the node's last change.
     private static func endOfWait(of task: SwarmTask, after last: SwarmTask?, in store: Store)
         -> Moment?
     {

@@ -7,7 +7,7 @@ package import SwarmStore
 
 /// The job with which `skep run` runs one command in the setting of a service.
 package struct OneOffJob: Sendable {
-    /// The label of such a job. Its value is the name of the service.
+    /// The label of such a job, whose value is the name of the service.
     package static let label = "skep.run"
     /// Swarm allows 63 characters in a name.
     private static let longestPrefix = 50

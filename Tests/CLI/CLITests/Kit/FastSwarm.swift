@@ -19,9 +19,9 @@ struct FastSwarm {
 
     var store: Store { get async { await session.snapshot().store } }
 
-    /// Runs a story on nodes named node1, node2 and so on.
-    static func play(managers: Int = 1, workers: Int = 2, _ story: (FastSwarm) async throws -> Void)
-        async throws
+    /// Opens a settled cluster with nodes named node1, node2 and so on.
+    static func open(managers: Int = 1, workers: Int = 2, clock: ClockState) async throws
+        -> HostSession
     {
         var configuration = HostConfiguration(
             storage: .memory,
@@ -36,7 +36,18 @@ struct FastSwarm {
             _ = try await session.perform(.addNode(NewNode(hostname: "node\(number)", role: role)))
         }
         await session.host.skip(.seconds(30))
-        try await session.setClock(ClockState(speed: 25))
+        try await session.setClock(clock)
+        return session
+    }
+
+    static func play(managers: Int = 1, workers: Int = 2, _ story: (FastSwarm) async throws -> Void)
+        async throws
+    {
+        let session = try await open(
+            managers: managers,
+            workers: workers,
+            clock: ClockState(speed: 25)
+        )
         try await story(FastSwarm(session: session))
         await session.close()
     }
