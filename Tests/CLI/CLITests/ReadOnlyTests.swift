@@ -27,7 +27,8 @@ struct ReadOnlyTests {
         "rebalance": [["shop_web"]],
         "pull": [["plain:1.0"]],
         "prune": [["--yes"]],
-        "exec": [["--", "shop_web", "true"]],
+        "exec": [["--", "shop_web", "true"]], "run": [["shop_web", "--", "true"]],
+        "retire": [["node4", "--yes"]],
         "rollout promote": [["canary"]],
         "rollout abort": [["canary"]],
         "restore": [["BACKUP"]],
@@ -120,7 +121,8 @@ struct ReadOnlyTests {
             "volume move": ["missing", "--to", "node2"],
         ]
         // `exec` has no dry run, nothing refuses a cleanup or a prune, and a missing stack is removed.
-        let exempt = ["exec", "cleanup", "prune", "stack rm"]
+        // An option after the command of `run` would belong to that command.
+        let exempt = ["exec", "run", "cleanup", "prune", "stack rm"]
         for path in Set(Self.writers.keys).subtracting(exempt).sorted() {
             let words = path.split(separator: " ").map(String.init) + (special[path] ?? ["missing"])
             let dryRun = try await swarm.skep(words + ["--dry-run"])
@@ -136,8 +138,11 @@ struct ReadOnlyTests {
         let swarm = try await ServedSwarm(nodes: 5, managers: 1, flags: ["--speed", "20"])
         let file = try await prepare(swarm)
         let files = ["FILE": file, "BACKUP": file + ".BACKUP", "data.tar": file + ".tar"]
-        var lines = [["maintenance", "node2", "--dry-run", "--", "true"]]
-        for (path, samples) in Self.writers where path != "exec" {
+        var lines = [
+            ["maintenance", "node2", "--dry-run", "--", "true"],
+            ["run", "shop_web", "--dry-run", "--", "true"],
+        ]
+        for (path, samples) in Self.writers where !["exec", "run"].contains(path) {
             let words = path.split(separator: " ").map(String.init)
             lines += samples.map { words + $0.map { files[$0] ?? $0 } + ["--dry-run"] }
         }

@@ -73,7 +73,7 @@ struct CredentialTests {
         "drain node2 --safe --dry-run", "activate node2", "promote node2 --dry-run",
         "demote node1 --dry-run",
         "rebalance --dry-run", "maintenance node2 --dry-run -- true", "cleanup --dry-run",
-        "prune --dry-run",
+        "prune --dry-run", "retire node2 --dry-run", "run s_web --dry-run -- true",
         "pull plain:1.0", "recover", "upgrade plan --to 29.3.0",
     ]
     /// These write files to deploy, pass on a container's bytes, open the console or read no cluster.

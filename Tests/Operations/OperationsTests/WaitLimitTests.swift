@@ -75,6 +75,16 @@ struct WaitLimitTests {
         #expect(watch.hasTimedOut == endsWhenIdle)
     }
 
+    @Test mutating func `the time since the last read is no stall`() throws {
+        var watch = RolloutWatch([try start("web") { _ in }])
+        var snapshot = cluster.snapshot
+        snapshot.readAt = snapshot.now
+        _ = watch.look(at: snapshot)
+        snapshot.now = snapshot.now + .seconds(1_000)
+        _ = watch.look(at: snapshot)
+        #expect(!watch.hasTimedOut)
+    }
+
     @Test mutating func `the delay of an update counts as progress`() throws {
         try cluster.create(replicas: 2) {
             $0.update = UpdateConfig(parallelism: 1, delay: .seconds(480))

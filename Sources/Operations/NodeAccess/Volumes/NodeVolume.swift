@@ -276,7 +276,7 @@ package struct NodeVolume: Sendable {
 extension JSONValue {
     fileprivate var serviceID: String? { self["Labels"]?["com.docker.swarm.service.id"]?.text }
 
-    fileprivate func isTask(of services: [ServiceID]) -> Bool {
+    func isTask(of services: [ServiceID]) -> Bool {
         services.contains { $0.description == serviceID }
     }
 }

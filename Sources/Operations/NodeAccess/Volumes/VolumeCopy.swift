@@ -42,6 +42,7 @@ package struct VolumeCopy: Sendable {
     ) {
         let source = try await engine(plan.source)
         let target = try await engine(plan.target)
+        try await waitForOwnTasks(on: source)
         try await requireUnused(on: source)
         try await clear(target)
         var labels: [[String: String]] = []
@@ -170,6 +171,18 @@ package struct VolumeCopy: Sendable {
             "Labels": [Self.label: .string(owner)],
             "HostConfig": ["NetworkMode": "none", "Mounts": .array(mounts)],
         ]
+    }
+
+    /// Swarm no longer lists a stopping task once a resumed move has updated its service again.
+    private func waitForOwnTasks(on engine: EngineConnection) async throws(EngineError) {
+        let grace = plan.service.spec.task.container.stopGracePeriod ?? .seconds(10)
+        let deadline = ContinuousClock.now + grace + .seconds(10)
+        while .now < deadline {
+            let running = try await engine.containers(using: plan.volumes, includesStopped: false)
+            guard running.contains(where: { $0.isTask(of: [plan.service.id]) }),
+                (try? await Task.sleep(for: .milliseconds(250))) != nil
+            else { return }
+        }
     }
 
     private func requireUnused(on engine: EngineConnection) async throws(EngineError) {

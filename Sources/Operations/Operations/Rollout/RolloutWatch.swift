@@ -155,7 +155,9 @@ package struct RolloutWatch: Sendable {
         let (store, now) = (snapshot.store, snapshot.now)
         let open = services.indices.filter { isJudged(services[$0]) && !services[$0].state.isOver }
         limits.observe(open.map { services[$0] }, canaries: canaries.canaries, in: store, now: now)
-        if endsWhenIdle, !open.isEmpty, limits.idleTime(at: now) >= ProgressClock.timeout {
+        // On a fast simulated clock, minutes can pass between two reads of the engine.
+        let seen = snapshot.lostContact == nil ? snapshot.observed : now
+        if endsWhenIdle, !open.isEmpty, limits.idleTime(at: seen) >= ProgressClock.timeout {
             hasTimedOut = true
         }
         for index in open {
