@@ -8,9 +8,10 @@ import Testing
 struct RobustnessCoverageTests {
     /// These commands also change a cluster, but `ReadOnlyTests` does not list them as writers.
     ///
-    /// `restart` and `rollback` are only shorter names.
+    /// `restart` and `rollback` are only shorter names. No scenario runs `retire`, because a testbed
+    /// cannot lose a node permanently. `RetireCommandTests` and the lab's `ShiftTests` interrupt it.
     private static let writers =
-        ReadOnlyTests.writers.keys.filter { !["restart", "rollback"].contains($0) } + [
+        ReadOnlyTests.writers.keys.filter { !["restart", "retire", "rollback"].contains($0) } + [
             "maintenance", "wait", "recover",
         ]
 

@@ -111,10 +111,11 @@ extension EndToEndTests {
                 }
                 // The command that runs in the container has its own flags.
                 if arguments.first == "exec" { arguments = arguments.prefix(1) }
-                // After `--`, `skep record` takes skep's arguments and `skep maintenance` takes a
-                // user's program.
+                // After `--`, `skep record` takes skep's arguments and two commands take a user's
+                // program.
                 let parts = arguments.split(separator: "--")
-                for part in parts.prefix(arguments.first == "maintenance" ? 1 : parts.count) {
+                let takesProgram = ["maintenance", "run"].contains(arguments.first)
+                for part in parts.prefix(takesProgram ? 1 : parts.count) {
                     if let stranger = program.stranger(among: part) {
                         Issue.record("\(line)\nunknown subcommand or flag: \(stranger)")
                     }

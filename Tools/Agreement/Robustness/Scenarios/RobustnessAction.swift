@@ -217,6 +217,10 @@ package struct RobustnessAction: Sendable {
             }
         },
         Self("cleanup", "all") { _ in ShellStep("skep cleanup", .mustSucceed).withDryRun },
+        // Like a cleanup, a run must leave the stack's services as they are.
+        Self("cleanup", "after-run", on: [.web]) {
+            ShellStep("skep run \($0.service) -- true && skep cleanup")
+        },
         Self("cleanup", "records") { _ in
             ShellStep("skep cleanup --records history", .deletesHistory).withDryRun
         },
