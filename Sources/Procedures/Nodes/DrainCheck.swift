@@ -57,6 +57,8 @@ struct DrainCheck {
                 forecast: forecast,
                 inventories: inventories
             )
+            // A dialog has shown the other risks, and the drain's page asks if a task cannot move.
+            if options.asksUser { risks.removeAll { $0.kind != .data } }
         } else {
             refusals = plan.refusals.filter { $0.risk.kind == .data }
             let losses =

@@ -2,7 +2,6 @@ import Basics
 import Cells
 import ClusterSession
 import Hosting
-import Operations
 import SwarmModel
 import SwarmStore
 import Testing
@@ -11,6 +10,7 @@ import UncheckedWrites
 @testable import CLI
 @testable import Console
 @testable import ConsoleLoop
+@testable import Operations
 @testable import Procedures
 
 /// Runs the console's drains, rebalances, pulls and prunes on a simulated cluster, with their procedures.
@@ -100,6 +100,19 @@ struct ConsoleMoveTests {
             await scene.console.press(.character("r"))
             try await scene.see("node node3 was drained safely")
             #expect(try await scene.tasks(on: "node1") == 2)
+        }
+    }
+
+    @Test func `a safe drain stores no consent that Enter has not given`() async throws {
+        try await play { scene in
+            let task = TaskSpec(container: ContainerSpec(image: "plain:1.0"))
+            _ = try await scene.session.perform(
+                .createService(ServiceSpec(name: "job", task: task, mode: .globalJob))
+            )
+            await scene.session.host.skip(.seconds(30))
+            try await scene.holdDrain()
+            let run = try #require(try await scene.node("node3").marker?.run)
+            #expect(run.accepted == [])
         }
     }
 

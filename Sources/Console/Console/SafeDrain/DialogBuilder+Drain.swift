@@ -102,10 +102,6 @@ extension DialogBuilder {
         addVolumeMoves(from: node, to: &contents)
         if !options.isStrict { contents.offers.append(retirement(of: node)) }
         contents.needsAcceptance = !options.accepted.isEmpty || !servicesWithData(on: node).isEmpty
-        // The dialog shows these too, and the drain's page asks again if a task cannot move.
-        if options.isStrict {
-            options.accepted = contents.risks(nil).map { $0.acceptance(on: name) }
-        }
         contents.action = action(draining: node.id, with: leaving, options)
         if node.spec.availability == .drain {
             contents.rejection =
