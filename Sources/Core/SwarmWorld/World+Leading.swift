@@ -59,6 +59,8 @@ extension World {
         store = image
         store.now = now
         shownTicket = ticket
+        // This state can show managers that have since left the group.
+        shownManagers = store.nodes.filter { $0.manager != nil }.map(\.id)
         catchUp(from: old)
     }
 
