@@ -161,7 +161,15 @@ private actor ForwardRoute {
     }
 
     func port() async throws(EngineError) -> ContainerPort {
-        let store = await engines.session.snapshot().store
+        let snapshot = await engines.session.snapshot()
+        guard !snapshot.hasRealReplicas else {
+            throw EngineError(
+                status: 501,
+                message:
+                    "a local cluster cannot forward a port. Publish the port, and connect to it directly."
+            )
+        }
+        let store = snapshot.store
         let own = store.task(forward.task)
         if slot == nil, let own { slot = (own.serviceID, store.shownSlot(of: own)) }
         var task = known.flatMap { store.task($0.task) } ?? own
