@@ -68,6 +68,7 @@ extension World {
         cluster.meta = store.cluster.meta
         fitUnlockKey(to: &cluster)
         changeStores { $0.mirror(cluster: cluster) }
+        agents.interpretNewTags(in: store)
         for node in zones.keys.sorted() { topology.place(node, in: zones[node] ?? "") }
         topologyEdition += 1
     }

@@ -43,6 +43,22 @@ struct ObservationTests {
         #expect(estimate.services.map { [$0.before, $0.lowest, $0.after] } == [[2, 2, 3]])
     }
 
+    @Test func `the wait for a drained node is no start time`() throws {
+        var stage = try Stage(managers: 1, workers: 1)
+        try stage.create("db", replicas: 1) {
+            $0.task.placement.constraints = ["node.role==worker"]
+        }
+        func restartTime() throws -> Duration {
+            stage.estimate(try stage.update("db") { $0.task.forceUpdate += 1 }).duration
+        }
+        let before = try restartTime()
+        for availability in [NodeAvailability.drain, .active] {
+            try stage.perform(try stage.set(availability, of: "node2"))
+            stage.run(.seconds(80))
+        }
+        #expect(try restartTime() < before + .seconds(5))
+    }
+
     @Test(arguments: 0..<4)
     func `a container that has never run is assumed to work`(kind: Int) throws {
         var stage = try Stage(managers: 1, workers: 1)

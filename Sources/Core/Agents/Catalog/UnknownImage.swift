@@ -35,7 +35,7 @@ package enum UnknownImage {
         ]
     }
 
-    private static func apply(_ tag: String, to profile: inout ImageProfile) {
+    static func apply(_ tag: String, to profile: inout ImageProfile) {
         switch tag {
         case "crash":
             profile.exits = [

@@ -184,6 +184,14 @@ extension Agents {
 
     // MARK: - Forecasts
 
+    /// Lets a rehearsal play a bad release, with the special tags of a simulated cluster.
+    package mutating func interpretNewTags(in store: Store) {
+        let specs = store.services.flatMap { [$0.spec, $0.previousSpec] }
+        observed.realImages = Set(
+            specs.compactMap { $0?.task.container.image } + store.allTasks.map(\.image)
+        )
+    }
+
     /// Makes a copy that is used for a forecast simulate real containers, as they behaved in the
     /// store's task history.
     package mutating func beginForecast(observing store: Store, now: Moment) {
@@ -226,8 +234,8 @@ extension Agents {
         let profile = observed.profile(of: spec.value)
         let recipe = ContainerTemplate(
             spec,
-            image: images.add(profile),
-            profile: profile,
+            image: profile.map { images.add($0) } ?? -1,
+            profile: profile ?? ImageProfile(),
             record: observed.record(of: spec.value)
         )
         observedRecipes[ObjectIdentifier(spec)] = recipe

@@ -4,8 +4,9 @@ import SwarmStore
 
 /// Predicts the behavior of real containers from the task history.
 ///
-/// Commands, health check commands and image tags are never interpreted, because the simulation
-/// cannot know what a real image does with them. A container that has never run is assumed to work.
+/// Commands and health check commands are never interpreted, because the simulation cannot know what
+/// a real image does with them. A container that has never run is assumed to work, unless a
+/// rehearsal gives it a tag such as `crash`.
 ///
 /// A workload is a container spec together with its limits, networks and log driver.
 /// - New containers start in the median time of their image's repository.
@@ -64,6 +65,9 @@ struct ObservedContainers: Sendable {
     private var records: [Workload: ContainerRecord] = [:]
     /// For each repository and command, whether the last stopped container had to be killed.
     private var stops: [[String]: (created: Moment, wasKilled: Bool)] = [:]
+
+    /// The images that the swarm really has, or `nil` if no tag has a special meaning.
+    var realImages: Set<String>?
 
     init() {}
 
@@ -210,8 +214,8 @@ struct ObservedContainers: Sendable {
         records[Workload(spec)] ?? ContainerRecord()
     }
 
-    /// Returns a profile that reproduces the observed behavior.
-    func profile(of spec: TaskSpec) -> ImageProfile {
+    /// Returns a profile that reproduces the observed behavior, or `nil` for a missing image.
+    func profile(of spec: TaskSpec) -> ImageProfile? {
         let program = Self.program(of: spec.container)
         var profile = ImageProfile()
         profile.health.probeTime = DurationRange(.zero)
@@ -228,7 +232,11 @@ struct ObservedContainers: Sendable {
         // The process ignores the stop signal, so it outlasts any grace period.
         if stops[program]?.wasKilled == true { profile.stop = DurationRange(.seconds(100_000)) }
         record(of: spec).predictEnd(of: spec.container, in: &profile)
-        return profile
+        guard realImages?.contains(spec.container.image) == false,
+            let tag = ImageReference(spec.container.image)?.tag
+        else { return profile }
+        UnknownImage.apply(tag, to: &profile)
+        return UnknownImage.isMissing(tag) ? nil : profile
     }
 }
 
