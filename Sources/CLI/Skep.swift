@@ -49,7 +49,7 @@ struct Skep: AsyncParsableCommand {
                 name: "Inspect",
                 subcommands: [
                     StatusCommand.self, NodesCommand.self, ServicesCommand.self, TasksCommand.self,
-                    WhyCommand.self, WhatIfCommand.self, EventsCommand.self,
+                    WhyCommand.self, WhatIfCommand.self, EventsCommand.self, HistoryCommand.self,
                     LogsCommand.self,
                     TopCommand.self, WatchCommand.self, ExecCommand.self, ForwardCommand.self,
                     AccessCommand.self, NetworkCommand.self,

@@ -50,6 +50,7 @@ struct RestoreCommand: ScriptCommand {
     @OptionGroup var detaching: DetachOption
 
     @OptionGroup var yes: YesOption
+    @OptionGroup var note: NoteOption
     @OptionGroup var waiting: WaitOptions
     @OptionGroup var risks: AcceptOption
     @OptionGroup var output: OutputOptions
@@ -86,6 +87,7 @@ struct RestoreCommand: ScriptCommand {
         ).run { [options] session in
             var context = RunContext(waiting.wait(in: session, progress).following(detaching))
             context.isDryRun = isDryRun
+            context.note = note.message
             return try await progress.finish {
                 try await context.run(RestoreSwarm(backup, options, from: file))
             }

@@ -36,11 +36,7 @@ struct DeployCommand: ScriptCommand {
     )
     var checkIndex: UInt64?
 
-    @Option(
-        name: .shortAndLong,
-        help: ArgumentHelp("Message to record in the deployment history.", valueName: "text")
-    )
-    var message = ""
+    @OptionGroup var note: NoteOption
 
     @Flag(
         name: .customLong("pull-first"),
@@ -88,7 +84,7 @@ struct DeployCommand: ScriptCommand {
         request.rollout = arguments.rollout
         request.rollout.owner = .current()
         request.rollout.hasProbe = probe.maxErrors != nil
-        request.message = message
+        request.message = note.message
         request.waits = !detaching.detach
         if isDryRun {
             let run = ScriptRun(
@@ -102,7 +98,9 @@ struct DeployCommand: ScriptCommand {
         }
         let deploy = Deploy(request, pullsFirst: pullsFirst)
         try await waiting.run(on: target, progress, probe, isStaged: request.rollout.isStaged) {
-            try await RunContext($0.following(detaching)).run(deploy)
+            var context = RunContext($0.following(detaching))
+            context.note = note.message
+            return try await context.run(deploy)
         }
     }
 }

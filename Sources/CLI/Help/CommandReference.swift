@@ -122,7 +122,8 @@ struct CommandReference: Decodable {
                 .union([
                     "--speed", "--seed", "--listen", "--theme", "--plain", "--no-mouse", "--at",
                 ])
-        case "status", "why", "what-if", "events", "top", "watch", "plan", "access", "replay",
+        case "status", "why", "what-if", "events", "history", "top", "watch", "plan", "access",
+            "replay",
             "rollout history":
             return common.union(["--seed", "--read-only"])
         default: return common.union(["--seed"])

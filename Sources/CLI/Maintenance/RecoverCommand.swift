@@ -79,7 +79,7 @@ struct RecoverCommand: ScriptCommand {
         recovery.isConfirmed = change.yes.isSet || force
         recovery.listenAddress = listenAddr
         recovery.dataPathAddress = dataPathAddr
-        try await run.perform(recovery, isDryRun: change.isDryRun)
+        try await run.perform(recovery, isDryRun: change.isDryRun, note: change.note.message)
     }
 
     private func survey(_ session: any ClusterSession, _ progress: ProgressLine) async throws

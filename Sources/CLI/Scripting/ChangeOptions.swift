@@ -61,6 +61,7 @@ struct NodeOptions<Waiting: WaitingOption>: ParsableArguments {
 
     @OptionGroup private var dryRun: DryRunOption
     @OptionGroup var yes: YesOption
+    @OptionGroup var note: NoteOption
 
     @Option(help: .timeout) var timeout: TimeLimit?
 
@@ -94,6 +95,7 @@ struct NodeOptions<Waiting: WaitingOption>: ParsableArguments {
             )
             context.accepted = accepted
             context.isDryRun = isDryRun
+            context.note = note.message
             context.wait.endsWhenIdle = timeout == nil
             context.wait.sendsRegistryAuth = sendsLogin
             func finish(_: ProbeRun?) async throws -> SkepExitCode {
@@ -111,6 +113,7 @@ struct UpdateOptions: ParsableArguments {
 
     @OptionGroup var dryRun: DryRunOption
     @OptionGroup var yes: YesOption
+    @OptionGroup var note: NoteOption
     @OptionGroup var risks: AcceptOption
     @OptionGroup var waiting: WaitOptions
     @OptionGroup var output: OutputOptions
@@ -127,10 +130,16 @@ struct UpdateOptions: ParsableArguments {
             var context = RunContext(wait.following(detaching))
             context.accepted = risks.accept
             context.isDryRun = dryRun.isSet
+            context.note = note.message
             context.wait.sendsRegistryAuth = sendsLogin
             return try await context.run(procedure)
         }
     }
+}
+
+struct NoteOption: ParsableArguments {
+    @Option(name: .shortAndLong, help: ArgumentHelp("Note for the history.", valueName: "text"))
+    var message = ""
 }
 
 struct YesOption: ParsableArguments {

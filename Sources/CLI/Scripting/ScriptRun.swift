@@ -97,10 +97,13 @@ struct ScriptRun {
     }
 
     /// Runs a procedure that has no options for its wait.
-    func perform(_ procedure: some Procedure, isDryRun: Bool = false) async throws {
+    func perform(_ procedure: some Procedure, isDryRun: Bool = false, note: String = "")
+        async throws
+    {
         try await run { session in
             var context = RunContext(RolloutWait(session: session, progress: progress))
             context.isDryRun = isDryRun
+            context.note = note
             return try await progress.finish { try await context.run(procedure) }
         }
     }

@@ -138,20 +138,17 @@ struct EffectRunner {
                 )
             }
         case .loadPastEvents(let end): beside(&group) { await $0.loadPastEvents(until: end) }
+        case .loadChanges: beside(&group) { $0.inbox.post(.changes(await $0.session.changes())) }
         case .saveReport(let request, let destination):
             beside(&group) { await $0.save(request, to: destination) }
         case .stopWork(let id, let awaitsStep): works[id]?.stop(awaitsStep: awaitsStep)
 
         case .perform(let command, let id):
             execute(.send(.command(command, RequestOptions(), rollbacks: []), id), in: &group)
-        case .send(let write, let id):
-            respond(id, in: &group) { session throws(EngineError) in
-                try await write.send(to: session)
-            }
+        case .send(let write, let id): send(as: id, in: &group) { .success(write) }
         case .createFromFile(let kind, let name, let path, let id):
-            respond(id, in: &group) { [environment] session throws(EngineError) in
-                let creation = kind.creation(of: name, data: try environment.read(path).get())
-                return try await ConfirmedWrite.creation(creation).send(to: session)
+            send(as: id, in: &group) { [environment] in
+                environment.read(path).map { .creation(kind.creation(of: name, data: $0)) }
             }
         case .unlock(let key, let id):
             respond(id, in: &group) { session throws(EngineError) in
@@ -231,6 +228,25 @@ struct EffectRunner {
         _ body: @escaping @Sendable (EffectRunner) async -> Void
     ) {
         group.addTask { [self] in await body(self) }
+    }
+
+    /// Sends a write and posts the response, while its effect is still followed for the history.
+    private mutating func send(
+        as id: OperationID,
+        in group: inout DiscardingTaskGroup,
+        _ write: @escaping @Sendable () -> Result<ConfirmedWrite, EngineError>
+    ) {
+        let (responses, sink) = AsyncStream.makeStream(of: Result<CommandOutcome, EngineError>.self)
+        start(id) { [session] _ in
+            switch write() {
+            case .success(let write): await write.run(in: session) { sink.yield($0) }
+            case .failure(let error): sink.yield(.failure(error))
+            }
+            return nil
+        }
+        beside(&group) { runner in
+            for await response in responses.prefix(1) { runner.inbox.post(.outcome(id, response)) }
+        }
     }
 
     /// Sends a request to the cluster and posts the outcome to the waiting operation.

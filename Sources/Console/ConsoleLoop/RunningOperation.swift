@@ -23,15 +23,16 @@ final class EndFlag: Sendable {
 }
 
 extension EffectRunner {
+    /// Starts work that the console waits for at its exit, and reports its outcome if it has one.
     mutating func start(
         _ id: OperationID,
-        _ body: @escaping @Sendable (RunChannel) async -> Outcome
+        _ body: @escaping @Sendable (RunChannel) async -> Outcome?
     ) {
         works = works.filter { !$0.value.hasEnded.isRaised }
         let channel = RunChannel { [inbox] in inbox.post(.run(id, $0)) }
         let hasEnded = EndFlag()
         let task = Task {
-            channel.report(.ended(await body(channel)))
+            if let outcome = await body(channel) { channel.report(.ended(outcome)) }
             hasEnded.raise()
         }
         works[id] = RunningOperation(task: task, channel: channel, hasEnded: hasEnded)

@@ -7,16 +7,16 @@ package import SwarmModel
 import SwarmStore
 import Synchronization
 
-/// The user that this process records as the author of its releases.
+/// The user that this process records as the author of its releases and changes.
 package enum ReleaseAuthor {
     private static let lookup = Mutex<(@Sendable () -> String)?>(nil)
 
-    /// Sets the lookup, which runs only when a service is changed.
+    /// Sets the lookup, which runs only when something is changed.
     package static func use(_ author: @escaping @Sendable () -> String) {
         lookup.withLock { $0 = author }
     }
 
-    fileprivate static var current: String? { lookup.withLock { $0 }?() }
+    static var current: String? { lookup.withLock { $0 }?() }
 }
 
 extension ClusterSession {
@@ -31,6 +31,7 @@ extension ClusterSession {
         removesOrphans: Bool = true,
         pause: ExitPause = { _ in (try? await Task.sleep(for: .milliseconds(250))) != nil }
     ) async throws(EngineError) -> CommandOutcome {
+        if let title = admitted.title { await HistoryRecorder.current?.add(request: title) }
         let prepared = try await prepare(admitted, pause: pause)
         var resolved = await withDigest(prepared, options)
         if options.sendsRegistryAuth, await isRerunOnlyByLogin(resolved.command) {
@@ -134,13 +135,13 @@ extension ClusterSession {
         func send() async throws(EngineError) -> CommandOutcome {
             try await changeSpec(of: reference, version: version, by: edit)
         }
-        guard case .service(let id) = reference,
+        var command = await edit.command(for: reference, version: version, in: snapshot().store)
+        if case .service(let id) = reference {
             let spec = try? JSONValue(bytes: Array(edit.after.utf8)).decoded(ServiceSpec.self)
-        else { return try await send() }
-        return try await recordingReleases(
-            around: .updateService(id, version: version, spec: spec),
-            send
-        )
+            command = spec.map { .updateService(id, version: version, spec: $0) }
+        }
+        guard let command else { return try await send() }
+        return try await recordingReleases(around: command, send)
     }
 
     /// Calls `send` to apply `command`, saving the service's release record before and removing
@@ -174,6 +175,7 @@ extension ClusterSession {
             _ = try? await perform(record)
         }
         var outcome = try await send()
+        await HistoryRecorder.current?.add(command, before: snapshot, in: self)
         // A conflict means that an earlier attempt or another skep has just written the record.
         if let writeError, writeError.status != 409 {
             outcome.warnings.append("the release history was not saved: \(writeError.message)")
@@ -229,5 +231,6 @@ extension ClusterSession {
     package func discardMaintenance() async throws(EngineError) {
         guard let record = MaintenanceRecord(in: await snapshot().store) else { return }
         try await submit(record.removal, by: Requester(.maintenance))
+        await HistoryRecorder.current?.addWork(on: record.plan.stops.map(\.name), in: self)
     }
 }

@@ -13,6 +13,8 @@ package struct ActivateNodes: Procedure, Hashable {
 
     package var asksFirst: Bool { false }
 
+    package var title: String? { "activate " + names.joined(separator: " ") }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress, nodes) = (context.session, context.progress, context.nodes)
         // Resolve all names before changing any node.

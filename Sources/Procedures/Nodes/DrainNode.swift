@@ -44,6 +44,10 @@ package struct DrainNode: Procedure, Hashable {
         return options
     }
 
+    package var title: String? {
+        "drain \(name)" + (isStrict ? " --safe" : "") + (isImmediate ? " --now" : "")
+    }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let nodes = context.nodes
         try await nodes.checkNames(in: context.accepted)

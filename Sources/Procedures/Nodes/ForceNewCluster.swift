@@ -5,6 +5,7 @@ import Localization
 import NodeAccess
 import Operations
 import Reports
+import Sending
 import SwarmModel
 import SwarmStore
 
@@ -20,6 +21,8 @@ package struct ForceNewCluster: Procedure {
     package init(on survivor: String) { self.survivor = survivor }
 
     package var asksFirst: Bool { !isConfirmed }
+
+    package var title: String? { "recover on \(survivor)" }
 
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress) = (context.session, context.progress)
@@ -141,6 +144,7 @@ package struct ForceNewCluster: Procedure {
         let isEmbedded = await session.snapshot().source.isEmbedded
         let recovered: any ClusterSession =
             isEmbedded ? session : try await EngineSession.attach(to: engine)
+        await HistoryRecorder.current?.addWork(on: [manager.name], in: recovered)
         // A new leader marks every node as unknown until the node registers again.
         let deadline = ContinuousClock.now + .seconds(60)
         let nodes = NodeRunner(session: recovered, progress: progress)
@@ -159,6 +163,7 @@ package struct ForceNewCluster: Procedure {
             RecoveryText.rebuilding(await recovered.snapshot().store).map(\.english) + [
                 "If a former manager returns, run docker swarm leave --force on it, and join it again."
             ]
+        await HistoryRecorder.current?.finish(.done, progress)
         if !isEmbedded { await recovered.close() }
         for (index, step) in steps.enumerated() { progress.warn("\(index + 1). \(step)") }
     }

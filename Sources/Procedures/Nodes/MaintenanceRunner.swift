@@ -3,6 +3,7 @@ import ClusterSession
 import Localization
 import Operations
 import Reports
+import Sending
 import SwarmModel
 import SwarmStore
 
@@ -36,6 +37,7 @@ struct MaintenanceRunner: Sendable {
             checked.lines = ["skep: maintenance did not start, and no node was changed"]
             return checked
         }
+        await HistoryRecorder.current?.addWork(on: plan.stops.map(\.name), in: nodes.session)
         var runner = OperationRunner(
             Maintenance(plan, owner: .current()),
             accepted: plan.acceptances

@@ -45,8 +45,11 @@ struct NodeDeparture {
         let session = try await EngineSession.attach(to: successor.engine)
         var context = context
         context.wait.session = await session.restricted(by: context.session.writeGate)
+        await HistoryRecorder.current?.watch(context.session)
         let outcome: Outcome
         do { outcome = try await depart(in: context) } catch { outcome = Outcome(error) }
+        // Only this session can still reach the swarm.
+        await HistoryRecorder.current?.finish(outcome, context.progress)
         await session.close()
         context.progress.warn("From now on, attach to another manager, such as \(successor.name).")
         return outcome

@@ -14,6 +14,8 @@ package struct RebalanceTasks: Procedure, Hashable {
 
     package var asksFirst: Bool { false }
 
+    package var title: String? { service.map { "rebalance \($0)" } ?? "rebalance" }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let nodes = context.nodes
         let work = try await plan(nodes)

@@ -40,6 +40,9 @@ package struct RunMaintenance: SubcommandProcedure {
         return words + names + (command.isEmpty ? [] : ["--"] + command)
     }
 
+    /// The command stays on this machine, because it can have credentials.
+    package var title: String? { arguments.prefix { $0 != "--" }.joined(separator: " ") }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress, nodes) = (context.session, context.progress, context.nodes)
         try await nodes.checkNames(in: accepted)

@@ -15,6 +15,8 @@ package struct CleanUp: Procedure, Hashable {
 
     package var asksFirst: Bool { false }
 
+    package var title: String? { records.map { "cleanup --records \($0)" } ?? "cleanup" }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress) = (context.session, context.progress)
         let snapshot = await session.snapshot()
@@ -53,6 +55,7 @@ package struct CleanUp: Procedure, Hashable {
             }
         }
         guard let records, end.code == .done else { return end }
+        if records == .all { await HistoryRecorder.current?.discard() }
         return try await delete(records, in: context)
     }
 
@@ -84,6 +87,9 @@ package struct CleanUp: Procedure, Hashable {
         let snapshot = await session.snapshot()
         try snapshot.requireAccess(to: ["config"])
         let cleanup = RecordCleanup(extent, in: snapshot)
+        if extent == .history, !context.isDryRun, !cleanup.removals.isEmpty {
+            await HistoryRecorder.current?.addWork(in: session)
+        }
         for warning in cleanup.warnings { progress.warn(warning) }
         for (subject, commands) in cleanup.removals {
             for command in commands where !context.isDryRun {

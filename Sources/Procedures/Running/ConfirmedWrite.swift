@@ -1,9 +1,11 @@
 import Basics
 package import ClusterSession
 package import Operations
+import Reports
 import Sending
 import Stacks
 package import SwarmModel
+import SwarmStore
 import Synchronization
 
 /// A write whose plan a dialog has shown.
@@ -14,6 +16,84 @@ package enum ConfirmedWrite: Hashable, Sendable {
     case command(AdmittedCommand, RequestOptions, rollbacks: [ServiceSpec])
     case creation(ClusterCommand)
     case editedSpec(ObjectReference, version: UInt64, SpecEdit)
+
+    /// Sends the write and passes on the response, and then follows its effect for the history.
+    ///
+    /// If the task is canceled before the result is known, the entry ends as sent.
+    package func run(
+        in session: any ClusterSession,
+        responding respond: (Result<CommandOutcome, EngineError>) -> Void
+    ) async {
+        // The console's own screens show the progress.
+        let console = HostingConsole(session, on: RunChannel { _ in })
+        let before = await session.snapshot()
+        let recorder = HistoryRecorder()
+        // The supervision of a rollout is part of the change that has started it.
+        let response = await HistoryRecorder.$current.withValue(
+            admitted?.isStep == true ? nil : recorder
+        ) {
+            () -> Result<CommandOutcome, EngineError> in
+            do throws(EngineError) { return .success(try await send(to: session)) } catch {
+                return .failure(error)
+            }
+        }
+        respond(response)
+        guard await recorder.hasEntry else { return }
+        var outcome = Outcome.done
+        do {
+            _ = try response.get()
+            outcome = try await effect(after: before, recorder, in: console)
+        } catch is CancellationError {
+            outcome.isDetached = true
+        } catch {
+            outcome = Outcome(error)
+        }
+        await recorder.finish(outcome, console)
+    }
+
+    private var admitted: AdmittedCommand? {
+        if case .command(let command, _, _) = self { command } else { nil }
+    }
+
+    /// Waits as the shell does, but only observes, because the console supervises every rollout.
+    private func effect(
+        after before: ClusterSnapshot,
+        _ recorder: HistoryRecorder,
+        in console: HostingConsole
+    ) async throws -> Outcome {
+        let (session, store) = (console.session, before.store)
+        var command = admitted?.command
+        if case .editedSpec(let reference, let version, let edit) = self {
+            command = edit.command(for: reference, version: version, in: store)
+        }
+        guard let command, !command.affectedServices(in: store).isEmpty,
+            command.spec?.marker?.kind != .pause
+        else { return .done }
+        guard let id = command.service, let spec = command.resultingSpec(in: store) else {
+            // A drain or a kill has its effect when the stopped tasks are replaced.
+            try await Task.sleep(for: before.pollingInterval * 4)
+            while await recorder.hasOutage,
+                await session.snapshot().now - before.now < Lease.timeout
+            {
+                try await Task.sleep(for: before.pollingInterval)
+            }
+            return .done
+        }
+        let snapshot = try await session.snapshot(showing: [id])
+        guard let service = snapshot.store.service(id) else { return .done }
+        let watch = ServiceWatch(service, after: .change, now: snapshot.now)
+        var runner = OperationRunner(RolloutWatch([watch.expecting(spec, of: service)]))
+        runner.isReadOnly = true
+        try await OperationLoop(session: session, progress: console).run(&runner)
+        let outcome = runner.outcome.map { RolloutResult.Outcome($0) } ?? .timeout
+        return await Outcome(
+            of: RolloutResult(
+                outcome: outcome,
+                services: runner.services,
+                snapshot: session.snapshot()
+            )
+        )
+    }
 
     package func send(to session: any ClusterSession) async throws(EngineError) -> CommandOutcome {
         switch self {

@@ -1,5 +1,6 @@
 import ClusterSession
 package import Operations
+import Sending
 
 /// One verb, with its checks and waits, which the shell, the prompt, a key and a fix all run.
 ///
@@ -9,6 +10,8 @@ package protocol Procedure: Sendable {
     var asksFirst: Bool { get }
     /// The time that it gets to clean up after an interruption.
     var shutdownTime: Duration { get }
+    /// The change as the history shows it, or `nil` if its requests say that.
+    var title: String? { get }
 
     func run(in context: RunContext) async throws -> Outcome
 }
@@ -16,6 +19,7 @@ package protocol Procedure: Sendable {
 extension Procedure {
     package var asksFirst: Bool { true }
     package var shutdownTime: Duration { .usualShutdown }
+    package var title: String? { nil }
 }
 
 extension Duration {
@@ -27,6 +31,10 @@ extension Duration {
 package protocol SubcommandProcedure: Procedure, Hashable {
     /// The subcommand that does the same, to show to the user.
     var arguments: [String] { get }
+}
+
+extension SubcommandProcedure {
+    package var title: String? { arguments.filter { $0 != "--" }.joined(separator: " ") }
 }
 
 package struct AnyProcedure: Hashable, Sendable {
@@ -52,6 +60,8 @@ package struct RunContext: Sendable {
     package var wait: RolloutWait
     package var accepted: [RiskAcceptance] = []
     package var isDryRun = false
+    /// The user's note for the history.
+    package var note = ""
 
     package init(_ wait: RolloutWait) { self.wait = wait }
 
@@ -63,7 +73,7 @@ package struct RunContext: Sendable {
         get async { await ServiceSelection(in: session.snapshot().store, progress) }
     }
 
-    /// Runs a procedure.
+    /// Runs a procedure, and records its change in the history.
     ///
     /// In a console, nothing changes until the user has confirmed a preview.
     package func run(_ procedure: any Procedure) async throws -> Outcome {
@@ -75,6 +85,7 @@ package struct RunContext: Sendable {
             try progress.print(preview)
             try await progress.confirm("Run \(console.line)?")
         }
-        return try await procedure.run(in: self)
+        let recorder = HistoryRecorder(title: procedure.title, note: note)
+        return try await recorder.record(to: progress) { try await procedure.run(in: self) }
     }
 }

@@ -46,6 +46,8 @@ package struct AbortRelease: Procedure {
 
     package init(_ name: String) { self.name = name }
 
+    package var title: String? { "rollout abort \(name)" }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let snapshot = await context.session.snapshot()
         let deployment = UnfinishedDeployment(of: name, in: snapshot.store, now: snapshot.now)

@@ -10,6 +10,8 @@ package struct RotateData: Procedure, Hashable {
 
     package init(_ rotation: DataRotation) { self.rotation = rotation }
 
+    package var title: String? { "rotate \(rotation.name)" }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let data = try InputFile.read(rotation.path.expandingHome)
         let store = await context.session.snapshot().store

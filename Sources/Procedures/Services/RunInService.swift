@@ -23,6 +23,12 @@ package struct RunInService: Procedure {
     /// An interrupted command gets its grace period to stop.
     package var shutdownTime: Duration { Self.stopTimeout + .usualShutdown }
 
+    package var title: String? {
+        var mask = CredentialMask()
+        let line = mask.arguments(command).joined(separator: " ")
+        return "run \(name) -- \(CredentialMask.withoutInput(line))"
+    }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress) = (context.session, context.progress)
         if !context.isDryRun { try await session.writeGate.check() }

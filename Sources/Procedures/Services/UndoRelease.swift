@@ -16,6 +16,8 @@ package struct UndoRelease: Procedure {
         self.to = to
     }
 
+    package var title: String? { "rollout undo \(name)" + (to.map { " --to \($0)" } ?? "") }
+
     package func run(in context: RunContext) async throws -> Outcome {
         guard let service = try service(in: await context.session.snapshot(), context.progress)
         else {

@@ -20,6 +20,8 @@ package struct Deploy: Procedure {
         isPreviewed = true
     }
 
+    package var title: String? { "deploy \(request.name.text)" }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress, stack) = (context.session, context.progress, request.name.text)
         var runner = StackRunner(wait: context.wait)

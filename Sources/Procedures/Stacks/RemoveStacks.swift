@@ -28,6 +28,8 @@ package struct RemoveStacks: Procedure, Hashable {
         isPreviewed = true
     }
 
+    package var title: String? { "stack rm " + names.joined(separator: " ") }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress) = (context.session, context.progress)
         if !context.isDryRun { try await session.writeGate.check() }

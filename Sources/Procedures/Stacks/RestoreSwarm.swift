@@ -17,6 +17,8 @@ package struct RestoreSwarm: Procedure {
         self.file = file
     }
 
+    package var title: String? { "restore \(file)" }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress) = (context.session, context.progress)
         var options = options

@@ -11,6 +11,8 @@ package struct StopStacks: Procedure {
 
     package init(_ names: [String]) { self.names = names }
 
+    package var title: String? { "stack stop " + names.joined(separator: " ") }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let snapshot = await context.session.snapshot()
         let services = try snapshot.store.services(ofStacks: names).filter { service in
@@ -40,6 +42,8 @@ package struct StartStacks: Procedure {
     private let names: [String]
 
     package init(_ names: [String]) { self.names = names }
+
+    package var title: String? { "stack start " + names.joined(separator: " ") }
 
     package func run(in context: RunContext) async throws -> Outcome {
         let snapshot = await context.session.snapshot()

@@ -11,6 +11,8 @@ package struct UndoStack: Procedure, Hashable {
 
     package init(_ rollback: StackRollback) { self.rollback = rollback }
 
+    package var title: String? { "rollout undo \(rollback.stack)" }
+
     package func run(in context: RunContext) async throws -> Outcome {
         try await StackRunner(wait: context.wait).undo(rollback, checksImages: true)
     }

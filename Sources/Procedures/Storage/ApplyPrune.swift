@@ -3,6 +3,7 @@ import ClusterSession
 import Localization
 import NodeAccess
 package import NodeCalls
+import Sending
 import SwarmModel
 import SwarmStore
 import Synchronization
@@ -13,10 +14,13 @@ package struct ApplyPrune: Procedure, Hashable {
 
     package init(_ plan: PrunePlan) { self.plan = plan }
 
+    package var title: String? { plan.singleVolume.map { "volume rm \($0)" } ?? "prune" }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let progress = context.progress
         let outcomes = Mutex<[NodeID: PruneOutcome]>([:])
         let total = plan.nodes.count
+        if total > 0 { await HistoryRecorder.current?.addWork(in: context.session) }
         await NodeEngines.using(context.session) { engines in
             await engines.ask(.prune(plan), progress) { reply in
                 guard case .pruned(let node, let outcome) = reply else { return }

@@ -19,6 +19,8 @@ package struct PruneNodes: Procedure {
 
     package var asksFirst: Bool { !isConfirmed }
 
+    package var title: String? { node.map { "prune \($0)" } ?? "prune" }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress) = (context.session, context.progress)
         // Fail before the user is asked to confirm.

@@ -3,6 +3,7 @@ import ClusterSession
 import Localization
 package import NodeCalls
 import Reports
+import Sending
 import SwarmModel
 import SwarmStore
 
@@ -19,6 +20,8 @@ package struct PullImage: Procedure {
     }
 
     package var asksFirst: Bool { false }
+
+    package var title: String? { "pull \(image)" }
 
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress) = (context.session, context.progress)
@@ -48,9 +51,15 @@ package struct PullOnNodes: Procedure, Hashable {
 
     package init(_ request: ImagePullRequest) { self.request = request }
 
+    package var title: String? { "pull \(request.image)" }
+
     package func run(in context: RunContext) async throws -> Outcome {
         let runner = PullRunner(session: context.session, progress: context.progress)
+        let before = await context.session.snapshot()
         let run = try await runner.pull(request)
+        if run.steps.values.contains(.there(isNew: true)) {
+            await HistoryRecorder.current?.addWork(since: before, in: context.session)
+        }
         let store = await context.session.snapshot().store
         var outcome = Outcome(
             run.isComplete ? .done : .failed,

@@ -160,6 +160,7 @@ struct VolumeRestore: Sendable {
     // MARK: - Running
 
     mutating func run(from archive: Archive) async throws -> Outcome {
+        await HistoryRecorder.current?.addWork(in: runner.nodes.session)
         for copy in try await leftovers { await runner.removeStaged(copy) }
         if stages { try await stage(archive) }
         return try await replace(from: archive)

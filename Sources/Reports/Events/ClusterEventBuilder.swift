@@ -30,6 +30,10 @@ package struct ClusterEventBuilder {
         for change in differences.services { reader.read(change) }
         reader.read(differences.tasks)
         reader.events += differences.configs.compactMap(cluster.maintenanceEvent)
+        for change in differences.configs {
+            guard let config = change.after else { continue }
+            reader.events += cluster.historyEvents(of: config, since: change.before)
+        }
         return reader.events.enumerated()
             .sorted { ($0.element.moment, $0.offset) < ($1.element.moment, $1.offset) }
             .map(\.element)

@@ -6,6 +6,16 @@ package import SwarmModel
 
 /// A change in the cluster, with a readable description.
 package struct ClusterEvent: Hashable, Sendable {
+    struct Origin: Hashable, Sendable {
+        var author: String?
+        /// The value that ``ChangeEntry/effects`` has if skep made the change.
+        var effect: String?
+        /// If this is false, the event's moment is only the earliest possible one.
+        var hasTime = true
+        /// The time by the swarm's clock, if the event's moment is that of the author's machine.
+        var storedAt: Moment?
+    }
+
     package let moment: Moment
     /// The node, service or task that the event is about.
     package let subject: ObjectReference
@@ -21,8 +31,17 @@ package struct ClusterEvent: Hashable, Sendable {
     /// The description without environment values, if it has any.
     var masked: LocalizedText?
 
+    /// Set for a change that a client has asked for, as opposed to one that Swarm has made.
+    var origin: Origin?
+    /// The services, stacks and nodes of an entry of the history.
+    var subjects: [String] = []
+
     /// The description in the user's language.
-    package var message: SafeText { phrase.safe }
+    package var message: SafeText { signed(phrase).safe }
+
+    func signed(_ text: LocalizedText) -> LocalizedText {
+        origin?.author.map { "\(text) (by \($0))" } ?? text
+    }
 }
 
 /// The most recent events, oldest first.

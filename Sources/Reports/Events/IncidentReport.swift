@@ -44,9 +44,12 @@ package struct IncidentReport: Sendable {
             event.subject.service
                 ?? event.attributes["service"].flatMap { store.service(named: $0)?.id }
         }
+        // A change of a node can affect any service.
+        let names = Set(scope.map(\.name) + store.nodes.map(\.displayName))
         let events = request.events.filter { event in
             request.subject == nil || event.subject.node != nil || event.subject == request.subject
                 || service(of: event).map(ids.contains) == true
+                || !names.isDisjoint(with: event.subjects)
         }
         problems = FindingList(cluster).problems
         let troubled = Set(problems.compactMap(\.service))
@@ -80,7 +83,7 @@ package struct IncidentReport: Sendable {
             "\($0.description): \($0.progress)"
         }
         let timeline = events.sorted { $0.moment < $1.moment }.map {
-            "\(date($0.moment))  \(($0.masked ?? $0.phrase).english)"
+            "\(date($0.moment))  \($0.signed($0.masked ?? $0.phrase).english)"
         }
         let sections = [
             ("Causes", causes), ("Unfinished operations", operations), ("Timeline", timeline),

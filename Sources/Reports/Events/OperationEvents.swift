@@ -43,6 +43,31 @@ extension ClusterState {
         }
     }
 
+    /// Returns the starts and the ends of the changes that a config of the history has gained.
+    func historyEvents(of config: Config, since earlier: Config? = nil) -> [ClusterEvent] {
+        let entries = ChangeHistory.entries(in: config, since: earlier)
+        let begun = earlier.map { ChangeHistory.entries(in: $0, since: config).map(\.id) } ?? []
+        return entries.flatMap { entry -> [ClusterEvent] in
+            let change = ChangeList.Change(entry)
+            let title = entry.title + (entry.note.map { " \"\($0)\"" } ?? "")
+            func event(_ text: LocalizedText, _ action: String, _ time: WallTime) -> ClusterEvent {
+                ClusterEvent(
+                    moment: .zero + (time - snapshot.epoch),
+                    subject: .config(config.id),
+                    phrase: "\(title): \(text)",
+                    role: action == "end" && change.role == .bad ? .bad : .accent,
+                    action: action,
+                    attributes: ["name": config.name, "change": entry.title],
+                    origin: .init(author: entry.author),
+                    subjects: entry.subjects
+                )
+            }
+            let start = event("started", "begin", entry.startedAt)
+            let end = event(change.outcome(seenAt: entry.updatedAt), "end", entry.updatedAt)
+            return (begun.contains(entry.id) ? [] : [start]) + (entry.result == nil ? [] : [end])
+        }
+    }
+
     /// Returns the event for a change of the maintenance record, if its node has reached another step.
     func maintenanceEvent(_ change: Difference<Config>) -> ClusterEvent? {
         let (old, new) = (
@@ -61,13 +86,13 @@ extension ClusterState {
             case .waiting, .returning, .done: nil
             }
         guard let step else { return nil }
-        let by: LocalizedText = new?.author.map { " (by \($0))" } ?? ""
         return ClusterEvent(
             moment: change.after?.meta.updatedAt ?? snapshot.now,
             subject: .node(node),
-            phrase: "maintenance of \(stop.name): \(step)\(by)",
+            phrase: "maintenance of \(stop.name): \(step)",
             role: .accent,
-            attributes: ["name": stop.name]
+            attributes: ["name": stop.name],
+            origin: .init(author: new?.author)
         )
     }
 }

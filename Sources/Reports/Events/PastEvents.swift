@@ -19,8 +19,37 @@ package struct PastEvents {
     private let cluster: ClusterState
     private let start: Moment
     private var stacks: [String: [StackEntry]] = [:]
+    /// The releases whose time Swarm has not kept.
+    private var undated: [ClusterEvent] = []
 
     package init(_ cluster: ClusterState, since start: Moment, _ known: [EngineEvent]) {
+        self.init(withoutTasks: cluster, since: start, known)
+        for config in cluster.store.configs(where: \.isInternal) {
+            for event in cluster.historyEvents(of: config) { add(event) }
+        }
+        for service in cluster.store.services { addTasks(of: service) }
+        events = events.enumerated().sorted {
+            ($0.element.moment, $0.offset) < ($1.element.moment, $1.offset)
+        }.map(\.element)
+    }
+
+    /// Returns the changes that clients have asked for, in any order.
+    static func changes(in cluster: ClusterState, since start: Moment, _ known: [EngineEvent])
+        -> [ClusterEvent]
+    {
+        let past = Self(withoutTasks: cluster, since: start, known)
+        let dated = past.events.filter { $0.origin != nil }
+        let reported = dated.filter { $0.origin?.effect == "image" }
+        return dated
+            + past.undated.filter { release in
+                !reported.contains {
+                    $0.subject == release.subject
+                        && $0.attributes["image.new"] == release.attributes["image.new"]
+                }
+            }
+    }
+
+    private init(withoutTasks cluster: ClusterState, since start: Moment, _ known: [EngineEvent]) {
         (self.cluster, self.start) = (cluster, start)
         for name in cluster.stacks.names {
             stacks[name] = StackEntry.all(of: name, in: cluster.store)
@@ -41,10 +70,6 @@ package struct PastEvents {
             }
         }
         for stack in cluster.stacks.names { addDeployments(of: stack) }
-        for service in cluster.store.services { addTasks(of: service) }
-        events = events.enumerated().sorted {
-            ($0.element.moment, $0.offset) < ($1.element.moment, $1.offset)
-        }.map(\.element)
     }
 
     private mutating func add(_ event: ClusterEvent) {
@@ -57,7 +82,8 @@ package struct PastEvents {
         at moment: Moment,
         _ role: StyleRole,
         action: String = "update",
-        _ attributes: [String: String]
+        _ attributes: [String: String],
+        origin: ClusterEvent.Origin? = nil
     ) {
         add(
             ClusterEvent(
@@ -66,7 +92,8 @@ package struct PastEvents {
                 phrase: text,
                 role: role,
                 action: action,
-                attributes: attributes
+                attributes: attributes,
+                origin: origin
             )
         )
     }
@@ -81,10 +108,6 @@ package struct PastEvents {
             }
     }
 
-    private static func by(_ author: String?) -> LocalizedText {
-        author.map { " (by \($0))" } ?? ""
-    }
-
     // MARK: - From the objects
 
     private mutating func addReleases(of service: Service) {
@@ -96,45 +119,49 @@ package struct PastEvents {
             stack: service.stack.flatMap { stacks[$0] }
         ).entries
         let creator = releases.first { $0.release.number == 1 }?.author
-        let created: LocalizedText = "service \(name) created"
         add(
-            "\(created)\(Self.by(creator))",
+            "service \(name) created",
             about: subject,
             at: service.meta.createdAt,
             .added,
             action: "create",
-            ["name": name]
+            ["name": name],
+            origin: .init(author: creator, effect: "create")
         )
         var moment = service.meta.createdAt
         for (before, entry) in zip(releases, releases.dropFirst()) {
             // Swarm does not record when a release began whose tasks it has removed.
             let isCurrent = entry.release.number == releases.last?.release.number
-            guard let began = entry.start ?? (isCurrent ? service.updateStatus?.startedAt : nil)
-            else { continue }
+            let began = entry.start ?? (isCurrent ? service.updateStatus?.startedAt : nil)
             // An automatic rollback keeps the start time of the update that it undoes.
-            moment = max(moment, began)
+            moment = max(moment, began ?? moment)
             // A release has its latest spec, but a restart can come later and from someone else.
             var released = entry.release.spec
             released.task.forceUpdate = before.release.spec.task.forceUpdate
             let fields = cluster.differences(from: before.release.spec, to: released)
                 .filter { $0.effect != .none }.prefix(3)
             func text(_ summary: (SpecDifference) -> String) -> LocalizedText {
-                "\(name): release \(entry.release.number): \(fields.map(summary).joined(separator: ", "))\(Self.by(entry.author))"
+                "\(name): release \(entry.release.number): \(fields.map(summary).joined(separator: ", "))"
             }
             let attributes = [
                 "name": name, "image.old": before.release.spec.task.container.image,
                 "image.new": entry.release.spec.task.container.image,
             ]
-            add(
-                ClusterEvent(
-                    moment: moment,
-                    subject: subject,
-                    phrase: text(\.summary),
-                    role: .accent,
-                    attributes: attributes,
-                    masked: text(\.maskedSummary)
-                )
+            let author = entry.author ?? (entry.release.isAutomatic == true ? "Swarm" : nil)
+            let event = ClusterEvent(
+                moment: moment,
+                subject: subject,
+                phrase: text(\.summary),
+                role: .accent,
+                attributes: attributes,
+                masked: text(\.maskedSummary),
+                origin: .init(author: author, hasTime: began != nil)
             )
+            if began != nil {
+                add(event)
+            } else if moment >= start {
+                undated.append(event)
+            }
         }
     }
 
@@ -177,7 +204,8 @@ package struct PastEvents {
             at: node.meta.createdAt,
             .added,
             action: "create",
-            ["name": name]
+            ["name": name],
+            origin: .init()
         )
         guard node.status.state == .down else { return }
         let message = node.status.message.isEmpty ? "" : ": \(node.status.message)"
@@ -194,11 +222,12 @@ package struct PastEvents {
         for record in stacks[stack] ?? [] {
             let message = record.message.isEmpty ? "" : ": \(record.message)"
             add(
-                "stack \(stack): deployment \(record.number)\(message)\(Self.by(record.author))",
+                "stack \(stack): deployment \(record.number)\(message)",
                 about: .stack(stack),
                 at: .zero + (record.moment - cluster.snapshot.epoch),
                 .accent,
-                ["name": stack]
+                ["name": stack],
+                origin: .init(author: record.author, storedAt: record.createdAt)
             )
         }
     }
@@ -264,7 +293,14 @@ package struct PastEvents {
             event.attributes["name"].flatMap { $0.isEmpty ? nil : $0 }
             ?? cluster.name(of: subject).string
         func past(_ text: LocalizedText, _ role: StyleRole, field: String = "") -> ClusterEvent {
-            ClusterEvent(
+            let effect =
+                switch field {
+                case "": event.action
+                case "image": field
+                default: event.attributes[field + ".new"] ?? ""
+                }
+            let isRequested = ["", "image", "replicas", "availability", "role"].contains(field)
+            return ClusterEvent(
                 moment: .zero + (event.time - cluster.snapshot.epoch),
                 subject: subject,
                 phrase: text,
@@ -272,7 +308,8 @@ package struct PastEvents {
                 action: event.action,
                 attributes: event.attributes.filter {
                     $0.key == "name" || $0.key.hasPrefix(field + ".")
-                }
+                }.merging(["name": name]) { $1 },
+                origin: isRequested ? .init(effect: effect) : nil
             )
         }
         switch event.action {

@@ -35,7 +35,8 @@ extension CommandTerm {
             """
         ),
         Self("logs", "log, tail, output, stdout, stderr, service logs, stern, journal, trace"),
-        Self("events", "get events, timeline, activity, what happened, recent"),
+        Self("events", "get events, timeline, activity, recent"),
+        Self("history", "audit, who, what happened, last night"),
         Self(
             "top",
             """
@@ -140,7 +141,7 @@ extension CommandTerm {
         Self(
             "rollout",
             shell: "skep rollout history",
-            "history, revisions, releases, versions, changelog, abort"
+            "revisions, releases, versions, changelog, abort"
         ),
         Self("rollout pause", "pause, hold, halt"),
         Self("rollout resume", "resume, continue, unpause, proceed"),

@@ -23,7 +23,7 @@ struct RobustnessCoverageTests {
 
     private static let exempt = [
         // These change nothing in the cluster.
-        "--help", "--version", "--quiet", "--rehearse", "--nodes",
+        "--help", "--version", "--quiet", "--message", "--rehearse", "--nodes",
         // These need a terminal or only affect the process in the container.
         "--interactive", "--tty", "--detach", "--detach-keys", "--env", "--env-file", "--user",
         "--workdir", "--privileged",

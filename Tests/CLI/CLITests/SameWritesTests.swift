@@ -1,4 +1,3 @@
-import Agents
 import Basics
 import Cells
 import ClusterSession
@@ -17,7 +16,8 @@ import UncheckedWrites
 @testable import Console
 @testable import ConsoleLoop
 
-/// Checks that the shell, the prompt and the key of a verb send the same writes in the same order.
+/// Checks that the shell, the prompt and the key of a verb send the same writes in the same order,
+/// and leave the same entry in the history.
 ///
 /// The cluster's clock is paused, so these are the writes before the first wait.
 struct SameWritesTests {
@@ -125,7 +125,8 @@ struct SameWritesTests {
             _ = await run.value
             return writes
         }
-        #expect(shell.map(\.summary) == verb.writes)
+        #expect(shell.writes.map(\.summary) == verb.writes)
+        #expect(shell.history.count == 1)
         let prompt = try await writes(of: verb) {
             try await type(":\(verb.line)\n", in: "services", for: verb, in: $0)
         }
@@ -211,22 +212,9 @@ struct SameWritesTests {
     }
 
     private func writes(of verb: Verb, by send: (RecordingSession) async throws -> [ClusterCommand])
-        async throws -> [Write]
+        async throws -> (writes: [Write], history: [String])
     {
-        var configuration = HostConfiguration(
-            storage: .memory,
-            name: "test",
-            seed: 7,
-            catalog: .standard
-        )
-        configuration.preloadsImages = true
-        let host = HostSession(try await ClusterHost.open(configuration))
-        try await host.setClock(ClockState(isPaused: true))
-        for number in 1...3 {
-            let role: NodeRole = number == 1 ? .manager : .worker
-            _ = try await host.perform(.addNode(NewNode(hostname: "node\(number)", role: role)))
-        }
-        await host.host.skip(.seconds(20))
+        let host = try await FastSwarm.open(clock: ClockState(isPaused: true))
         var spec = ServiceSpec(
             name: "s_web",
             task: TaskSpec(container: ContainerSpec(image: "plain:1.0")),
@@ -248,8 +236,10 @@ struct SameWritesTests {
         }
         let store = await host.snapshot().store
         let commands = try await send(RecordingSession(host))
+        let earlier = ChangeHistory(in: store).entries.count
+        let entries = ChangeHistory(in: await host.snapshot().store).entries.dropFirst(earlier)
         await host.close()
-        return commands.compactMap { Write($0, in: store) }
+        return (commands.compactMap { Write($0, in: store) }, entries.map(\.title))
     }
 }
 

@@ -27,6 +27,7 @@ extension FuzzedParser {
             ("skep-maintenance", "skep.maintenance", text, ""),
             ("skep-deploying.shop", "skep.deploying", text, ""),
             ("skep-volume.data", "skep.volume", text, ""),
+            ("skep-history.1", "skep.history", "", ""),
             ("skep-data.\(service.name)", "skep.data-nodes", text, ""),
             ("skep-releases.1", "skep.releases", "\(service.id)", text),
             ("shop_deploy.1", "skep.deploy", "1", text),
@@ -34,7 +35,7 @@ extension FuzzedParser {
         ] {
             let labels = [
                 label: value, "skep.deploying.plan": text, "skep.releases.conditions": text,
-                StackLabel.namespace: "shop",
+                "skep.history.01.a": text, StackLabel.namespace: "shop",
             ]
             store.put(
                 Config(
@@ -52,6 +53,8 @@ extension FuzzedParser {
         )
         _ = (Claim.all(in: store, now: now), VolumeRecord.all(in: store))
         _ = DataRecord(of: service.name, in: store)
+        let changes = ChangeList(ClusterState(snapshot, receivedAt: epoch), []).changes
+        _ = (changes.map { $0.outcome(seenAt: epoch) }, DowntimeMeter(in: snapshot))
         _ = UnfinishedDeployment.all(in: store, now: store.now + Lease.timeout).map(\.plan)
         _ = FindingList(snapshot, at: epoch, withRisks: true).page(width: 80)
         _ = try? RolloutOptions().canaryPlan(labels: service.spec.labels)

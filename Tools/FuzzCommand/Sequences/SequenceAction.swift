@@ -15,7 +15,9 @@ enum SequenceAction: String, CaseIterable, Sendable {
     case variable
     case undoAtOnce = "undo-at-once"
     case undoStack = "undo-stack"
-    case backup, move, drain
+    case backup, move, drain, retire
+    /// A one-off command with the service's settings.
+    case run
     case safeDrain = "safe-drain"
     case drainNow = "drain-now"
     case acceptedDrain = "accepted-drain"
@@ -34,7 +36,7 @@ enum SequenceAction: String, CaseIterable, Sendable {
     func mustSucceed(on stack: SequenceStack) -> Bool {
         // skep may be unable to keep each slot with its own volume, and Swarm pauses the update of a client whose database restarts.
         if stack == .client, self == .deploy { return false }
-        if self == .drain { return stack == .web }
+        if [.drain, .retire, .run].contains(self) { return stack == .web }
         return stack != .slots
             && [.variable, .release, .restart, .canary, .deploy, .rotate, .scaleUp, .stop, .backup]
                 .contains(

@@ -58,6 +58,28 @@ extension SequencePlayer {
         }
     }
 
+    /// Checks that a change has left one entry with its result, and no job.
+    func checkHistory(
+        after step: SequenceStep,
+        _ result: InProcessCommand.Result,
+        since before: SequenceSwarm
+    ) throws {
+        CheckTally.count(.leftoverChange)
+        if swarm.store.services.count > before.store.services.count {
+            throw violation(.leftoverChange, by: step.name, "it has left a service")
+        }
+        guard swarm.writeCount != before.writeCount else { return }
+        let earlier = ChangeHistory(in: before.store).entries.count
+        let results = ChangeHistory(in: swarm.store).entries.dropFirst(earlier).map(\.result)
+        let isSuccess = results == [.done] || results == [.sent]
+        if results.count == 1, isSuccess == (result.code == 0) { return }
+        throw violation(
+            .falseSuccess,
+            by: step.name,
+            "it exited with \(result.code), and the history has gained \(results)"
+        )
+    }
+
     private func missedGoal(of service: Service, isRelease: Bool) -> String? {
         guard service.replicas > 0 else {
             let left = swarm.store.tasks(of: service.id).count {
@@ -156,7 +178,7 @@ extension SequencePlayer {
             CheckTally.count(.spreadRelease)
             let has = swarm.serving(service).count { $0.tag != old.tag }
             if has >= had { continue }
-            if action == .drain, has > 0 {
+            if [.drain, .retire].contains(action), has > 0 {
                 CheckTally.excuse(.spreadRelease, "a drain leaves an old task")
                 continue
             }

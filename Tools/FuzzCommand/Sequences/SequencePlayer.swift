@@ -71,18 +71,21 @@ struct SequencePlayer: Sendable {
         wrongReport = nil
         let before = swarm
         let step = try step(for: action)
-        let destination = action == .move ? spareNode?.id : nil
-        swarm.writers?.destination = destination
+        let destinations = destinations(of: action)
+        swarm.writers?.destinations = destinations
         let result = try await run(step)
-        swarm.writers?.destination = nil
+        swarm.writers?.destinations = []
         // skep tells the user to put the new constraint into the stack file.
-        if action == .move, result.code == 0 {
+        if !destinations.isEmpty, result.code == 0 {
             constraints = swarm.main?.spec.task.placement.constraints ?? []
         }
         try checkData()
         if hasLostData { return true }
         do {
-            if !step.isDocker { try checkExit(of: action, step, result, since: before) }
+            if !step.isDocker {
+                try checkExit(of: action, step, result, since: before)
+                try checkHistory(after: step, result, since: before)
+            }
         } catch let violation as SequenceViolation {
             wrongReport = violation
         }
@@ -176,6 +179,15 @@ struct SequencePlayer: Sendable {
     /// The node that has no copy of the volume, even after a past.
     private var spareNode: Node? { swarm.store.nodes.first { $0.displayName == "node3" } }
 
+    /// The nodes to which an action may move the volume.
+    private func destinations(of action: SequenceAction) -> [NodeID] {
+        switch action {
+        case .move: [spareNode?.id].compactMap(\.self)
+        case .retire where stack.hasData: swarm.store.nodes.map(\.id)
+        default: []
+        }
+    }
+
     private func step(for action: SequenceAction) throws -> SequenceStep {
         let (name, main) = (action.rawValue, SequenceStack.main)
 
@@ -205,6 +217,8 @@ struct SequencePlayer: Sendable {
         case .backup: return skep("volume backup shop_data -o \(directory)/backup.tar")
         case .move: return skep("volume move shop_data --to node3 --yes")
         case .drain: return skep("drain \(node)")
+        case .retire: return skep("retire \(node) --yes")
+        case .run: return skep("run \(main) -- echo done")
         case .drainNow: return skep("drain \(node) --now")
         case .safeDrain: return skep("drain \(node) --safe")
         case .acceptedDrain: return skep("drain \(node) --safe --accept data")

@@ -58,7 +58,8 @@ enum SequenceStack: String, CaseIterable, Sendable {
         case .web:
             return common + [
                 .canary, .promote, .rotate, .restart, .scaleUp, .scaleToZero, .undoAtOnce,
-                .drain, .safeDrain, .variable, .quickCrash, .dockerRelease, .dockerCrash,
+                .drain, .safeDrain, .retire, .run, .variable, .quickCrash, .dockerRelease,
+                .dockerCrash,
             ]
         case .rollback:
             return common + [
@@ -67,10 +68,12 @@ enum SequenceStack: String, CaseIterable, Sendable {
         case .database:
             return common + [
                 .deploy, .rotate, .backup, .move, .scaleUp, .scaleToZero, .drain, .safeDrain,
-                .drainNow, .acceptedDrain, .dockerRelease,
+                .drainNow, .acceptedDrain, .retire, .run, .dockerRelease,
             ]
         case .constrained:
-            return common + [.deploy, .rotate, .backup, .move, .drain, .quickStop, .dockerCrash]
+            return common + [
+                .deploy, .rotate, .backup, .move, .drain, .retire, .quickStop, .dockerCrash,
+            ]
         case .single: return common + [.backup, .quickStop]
         case .slots: return common + [.restart, .rotate, .deploy, .safeDrain]
         case .client: return common + [.deploy, .deployCrash, .undoStack]

@@ -13,8 +13,8 @@ struct WriterWatch: Sendable {
     /// A shared volume has the key 0.
     private var homes: [Int: NodeID] = [:]
     private var started: Set<TaskID> = []
-    /// The node to which a running command moves the volume.
-    var destination: NodeID?
+    /// The nodes to which a running command may move the volume.
+    var destinations: [NodeID] = []
     /// Whether the harm came from Swarm's restart of a crashed slot, which no constraint can keep on its node.
     private(set) var isUnavoidable = false
     /// The first harm, after which there is no single newest copy.
@@ -36,7 +36,7 @@ struct WriterWatch: Sendable {
             guard let node = task.nodeID else { continue }
             CheckTally.count(.missingData, .secondWriter)
             let volume = volume(of: task)
-            if homes[volume] == nil || node == destination { homes[volume] = node }
+            if homes[volume] == nil || destinations.contains(node) { homes[volume] = node }
             if let home = homes[volume], home != node {
                 isUnavoidable =
                     hasVolumePerSlot

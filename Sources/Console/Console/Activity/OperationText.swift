@@ -22,7 +22,7 @@ enum OperationText {
             }
             return [
                 Line("No operations have been started from this console yet.", .dim),
-                Line("See :events for changes made by other clients.", .dim),
+                Line("See :history for the changes of other clients.", .dim),
             ]
         }
         return operations.flatMap { lines($0, width: width) }

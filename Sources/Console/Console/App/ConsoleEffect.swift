@@ -85,6 +85,8 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     case listOptions([String])
     /// Rebuild the events before a time and reply with ``ConsoleMessage/pastEvents(_:)``.
     case loadPastEvents(until: Moment)
+    /// Read the history and reply with ``ConsoleMessage/changes(_:)``.
+    case loadChanges
     /// Write an incident report and reply with ``ConsoleMessage/saved(_:)``.
     case saveReport(IncidentReport.Request, destination: SaveDestination)
     /// Perform a lesson request and reply with ``LessonMessage/executed(_:rejection:)``.

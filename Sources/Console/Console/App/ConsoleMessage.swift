@@ -51,6 +51,7 @@ package indirect enum ConsoleMessage: Sendable {
     case paths(String, [String])
     /// The events before the first snapshot, oldest first.
     case pastEvents([ClusterEvent])
+    case changes(ChangeList)
     /// New output from a plugin, and its exit code once it exits.
     case pluginOutput(OperationID, [SafeText], status: Int32?)
     /// New output from a docker command line, and its exit code once it exits.

@@ -80,7 +80,7 @@ extension ConsoleModel {
     }
 
     mutating func travel(_ step: (inout PageStack) -> Bool) -> [ConsoleEffect] {
-        if step(&pages) { arrive() } else { toast("no more views in the history", .information) }
+        if step(&pages) { arrive() } else { toast("no more views", .information) }
         return []
     }
 
@@ -212,6 +212,7 @@ extension TextPage.Content {
         case .json, .raw: .json
         case .help: .help
         case .operations: .operations
+        case .history: .history
         case .plan: .plan
         case .lookup: .lookup
         case .requests: .requests
@@ -252,7 +253,7 @@ extension TextPage.Content {
             .swarm, .events, .aliases, .messages, .docker, .plugin, .whatIf, .raw, .rebalance,
             .checks, .updates, .diagnostics, .forwards, .lessons, .copy, .access, .storage(.pull),
             .storage(.prune),
-            .maintenance, .subcommand:
+            .maintenance, .subcommand, .history:
             nil
         case .storage(.disks(let node)): node.map { .node($0) }
         }

@@ -67,6 +67,7 @@ package struct ConsoleModel: Sendable {
     var probe = ProbeFeature()
     var claims = ClaimFeature()
     var diagnostics = DiagnosticsFeature()
+    var changeList = ChangeListFeature()
     var docker = DockerFeature()
     var drains = DrainFeature()
     var emptying = EmptyingFeature()
@@ -154,7 +155,7 @@ package struct ConsoleModel: Sendable {
             toast("\(problem); the previous configuration remains in effect", .failure)
         // Each of these messages is for one feature.
         case .dockerAsks, .dockerOutput, .forecast, .lesson, .logLines, .nameAnswer, .nodes,
-            .placement, .pluginOutput, .run, .stackPlan, .paths, .pastEvents:
+            .placement, .pluginOutput, .run, .stackPlan, .paths, .pastEvents, .changes:
             break
         }
         return []

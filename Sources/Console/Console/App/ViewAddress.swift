@@ -121,6 +121,7 @@ extension ConsoleModel {
         case .maintenance: ViewAddress("maintenance")
         case .swarm: ViewAddress("swarm")
         case .events: ViewAddress("events")
+        case .history: ViewAddress("history")
         case .messages: ViewAddress("messages")
         case .aliases: ViewAddress("aliases")
         case .operations: ViewAddress("ops")

@@ -138,7 +138,10 @@ enum CommandRegistry {
         + CreateCommands.all + EditCommands.all + TaskCommands.all + PictureCommands.all
         + TabCommands.all + TimeCommands.all + DeployCommands.all + DockerLineCommands.all
         + SettingsCommands.all + LessonCommands.all
-        + [MaintenanceCommands.command, IncidentFeature.command, UpdatesCommands.command]
+        + [
+            MaintenanceCommands.command, IncidentFeature.command, ChangeListFeature.command,
+            UpdatesCommands.command,
+        ]
         + SubcommandCommands.all
         + ConsoleCommands.all
 

@@ -120,7 +120,7 @@ enum ViewCommands {
         Command(
             "operations [resume|cancel NAME]",
             "list the unfinished operations of every skep, and this console's requests",
-            aliases: ["ops", "history"],
+            aliases: ["ops"],
             arguments: [.arguments(["cancel", "resume"]), .operation],
             counts: 0...2,
             yieldsPrefixes: true

@@ -297,8 +297,8 @@ extension ConsoleModel {
         else { return [] }
         return [
             isForgotten
-                ? localized("the discarded history is saved in \(path) until this console exits")
-                : localized("the discarded history is saved in \(path)")
+                ? localized("the discarded timeline is saved in \(path) until this console exits")
+                : localized("the discarded timeline is saved in \(path)")
         ]
     }
 

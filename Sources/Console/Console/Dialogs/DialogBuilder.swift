@@ -147,7 +147,7 @@ struct DialogBuilder {
     ) -> DialogContent {
         let snapshot = cluster.snapshot
         let time = Age.timeOfDay(nanoseconds: snapshot.wallTime(of: moment).nanoseconds)
-        var contents = DialogContent(title: "Branch at \(time)", docker: "", verb: "Branch")
+        var contents = DialogContent(title: "Continue from \(time)", docker: "", verb: "Continue")
         contents.addLine("The cluster rewinds to \(time) and its clock is paused.")
         contents.addLine("To resume, press F9 to show the clock, then press Space.")
         contents.warn("all changes in the last \(Age.text(now - moment)) will be undone")

@@ -144,7 +144,7 @@ extension ConsoleModel {
     mutating func openWhatIf(_ call: Command.Call) throws(PromptError) -> [ConsoleEffect] {
         if history.past != nil {
             throw PromptError(
-                "forecasts are not available in the history: press F8 to return to the present"
+                "forecasts are not available while you rewind: press F8 to return to the present"
             )
         }
         guard let cluster, cluster.snapshot.forecasts != nil else {
@@ -263,7 +263,7 @@ extension ConsoleModel {
     /// The reason that no placement report is available, or `nil` if one can be requested.
     var unavailableReason: LocalizedText? {
         history.past == nil
-            ? nil : "placement is not available in the history: press F8 to return to the present"
+            ? nil : "placement is not available while you rewind: press F8 to return to the present"
     }
 
     fileprivate mutating func handle(

@@ -27,7 +27,7 @@ extension ConsoleModel {
     ) throws(PromptError) -> [ConsoleEffect] {
         if history.past != nil {
             throw PromptError(
-                "cannot forward ports in the history: press F8 to return to the present"
+                "cannot forward ports while you rewind: press F8 to return to the present"
             )
         }
         let taken = forwards.list.entries.first { entry in
@@ -100,7 +100,7 @@ extension ConsoleModel {
     ) throws(PromptError) -> [ConsoleEffect] {
         if history.past != nil {
             throw PromptError(
-                "cannot forward ports in the history: press F8 to return to the present"
+                "cannot forward ports while you rewind: press F8 to return to the present"
             )
         }
         let open = forwards.list.entries.first { $0.isPublished && $0.port == port }

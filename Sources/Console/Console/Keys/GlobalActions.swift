@@ -39,13 +39,12 @@ enum GlobalActions {
         ) {
             $0.travel { $0.toggle() }
         },
-        Action("page.older", "Go back in the view history", keys: [.character("[")], in: [.global])
-        {
+        Action("page.older", "Go to the previous view", keys: [.character("[")], in: [.global]) {
             $0.travel { $0.travel(-1) }
         },
         Action(
             "page.newer",
-            "Go forward in the view history",
+            "Go to the next view",
             keys: [.character("]")],
             in: [.global]
         ) {

@@ -18,7 +18,7 @@ enum ScreenKind: String, Hashable, Sendable, CaseIterable {
     case rollout, logs, help, operations, describe, json, plan, lookup, requests, zones, secretText
     case stackRollout, swarm, eventPage, aliases, messages, output, lessons
     case whatIf, why, safeDrain, deployed, docker, rebalance, checks, access, forwards, disks
-    case releases, maintenance, subcommand, updates, stackUpdates
+    case releases, maintenance, subcommand, updates, stackUpdates, history
 
     /// The key groups that are active on this screen.
     ///
@@ -56,7 +56,7 @@ enum ScreenKind: String, Hashable, Sendable, CaseIterable {
         case .rollout: [.global, .list, .objects, .service, .rollout]
         case .stackRollout: [.global, .list, .objects, .stack, .rollout]
         case .logs: [.global, .list, .logs]
-        case .help, .lookup, .secretText, .messages, .docker, .lessons, .access:
+        case .help, .lookup, .secretText, .messages, .docker, .lessons, .access, .history:
             [.global, .list, .text]
         case .checks: [.global, .list, .text, .problems]
         case .updates, .stackUpdates: [.global, .list, .text, .updates]

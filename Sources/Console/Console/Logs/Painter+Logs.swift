@@ -232,7 +232,7 @@ extension Painter {
         if let until = page.view.until {
             let wall = model.cluster?.snapshot.wallTime(of: until) ?? model.now
             let time = Age.timeOfDay(nanoseconds: wall.nanoseconds)
-            line += Span(" · HISTORY: lines until \(time)", .warn)
+            line += Span(" · REWIND: lines until \(time)", .warn)
         } else if let paused = page.view.pausedAt {
             line += Span(" · FROZEN, \(max(0, buffer.endNumber - paused)) newer", .warn)
         } else if buffer.isEnded, page.view.follows {

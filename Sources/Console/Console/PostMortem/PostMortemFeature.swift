@@ -59,7 +59,7 @@ extension ConsoleModel {
             effects.append(.askNodes(.postMortem(task), id))
         } else if task != nil {
             let message = localized(
-                "not available in the history: press F8 to return to the present"
+                "not available while you rewind: press F8 to return to the present"
             )
             let error = EngineError(status: 409, message: message)
             next.response = PostMortem(container: .failure(error), log: .failure(error))

@@ -20,7 +20,8 @@ enum Subcommands {
         "volume restore",
     ]
     private static let reading = [
-        "access", "backup", "events", "logs", "network check", "nodes", "operations", "plan",
+        "access", "backup", "events", "history", "logs", "network check", "nodes", "operations",
+        "plan",
         "port-forward", "ps",
         "rollout", "services", "stack config", "stack export", "stack specs", "status", "top",
         "upgrade", "wait", "what-if", "why",

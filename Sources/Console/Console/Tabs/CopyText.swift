@@ -21,6 +21,8 @@ enum CopyText {
         )
         let assumptions: [LocalizedText] = [
             "Containers start, stop and fail as their recent tasks did. A new image is assumed to work.",
+            "To play a bad release, use the tag crash, unhealthy or missing.",
+            "A service stays healthy while a service that it needs, such as its database, is down.",
             "Every node has every image. Links and disks have no delay.",
             "Where several nodes fit, Swarm can choose another one.",
             "An update that was waiting for a node is paused.",
@@ -30,6 +32,7 @@ enum CopyText {
         return [
             Line("This is a simulated copy of \(origin.name), taken at \(time).", .title),
             Line("It cannot reach the swarm, and is discarded when you close the tab."),
+            Line("Afterward, :history lists what you did, and :save FILE saves that list."),
             Line("Press Esc to start. :rehearse shows this page again.", .key),
             Line(), Line("Assumptions", .heading),
         ] + assumptions.map { Line("  ".safe) + Line($0) } + data(in: cluster)

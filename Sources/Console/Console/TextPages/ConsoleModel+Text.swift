@@ -44,7 +44,8 @@ extension ConsoleModel {
         case .help, .plan, .lookup, .requests, .zones, .joinToken, .unlockKey, .events, .messages,
             .lessons, .copy, .plugin, .whatIf, .why, .safeDrain, .rebalance, .checks, .updates,
             .forwards,
-            .docker, .access, .storage, .diagnostics, .releases, .maintenance, .subcommand:
+            .docker, .access, .storage, .diagnostics, .releases, .maintenance, .subcommand,
+            .history:
             break
         }
         return loadJSONIfNeeded()
@@ -154,6 +155,10 @@ extension ConsoleModel {
                 width: layout.logArea.columns
             )
             showOperations(above: log, on: &page)
+        case .history:
+            let lines = changeList.lines(width: layout.logArea.columns)
+            page.isLoading = lines == nil
+            page.lines = lines ?? []
         case .releases(let subject):
             guard let cluster else { return }
             CredentialMask.$isRevealed.withValue(page.showsCredentials) {

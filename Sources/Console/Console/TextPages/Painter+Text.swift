@@ -72,6 +72,7 @@ extension Painter {
         case .raw(let raw): localized("json of \(word: raw.noun)").safe
         case .help: localized("help").safe
         case .operations: localized("operations").safe
+        case .history: localized("history").safe
         case .zones: localized("zones").safe
         case .joinToken(let role):
             localized(role == .manager ? "manager join token" : "worker join token").safe

@@ -12,6 +12,7 @@ struct TextPage: Sendable {
         case raw(RawText)
         case help
         case operations
+        case history
         case plan(OperationID)
         case lookup(NameQuery)
         case requests(OperationID)

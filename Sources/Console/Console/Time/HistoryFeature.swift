@@ -35,7 +35,7 @@ struct HistoryFeature: ConsoleFeature {
 // Read-only browsing of the history while the cluster keeps running.
 extension ConsoleModel {
     static let pastReason: LocalizedText =
-        "you are viewing the history; press F8 to return to the present"
+        "you are rewinding; press F8 to return to the present"
 
     /// The events up to the displayed time.
     var shownEvents: [ClusterEvent] {
@@ -67,7 +67,7 @@ extension ConsoleModel {
         let index = history.snapshots.index(
             at: history.past == nil ? shown - .nanoseconds(1) : shown
         )
-        guard let index else { return toast("no earlier history", .information) }
+        guard let index else { return toast("no earlier snapshot", .information) }
         let target = history.past == nil ? index + steps + 1 : index + steps
         if target >= history.snapshots.count { return leavePast() }
         show(history.snapshots.moments[max(0, target)])
@@ -197,7 +197,7 @@ extension ConsoleModel {
         if replay != nil {
             return "a recording contains only snapshots, so it cannot be resumed as a cluster"
         }
-        guard let view = history.past else { return "press F8 to open the history first" }
+        guard let view = history.past else { return "press F8 to rewind first" }
         let snapshot = view.present.snapshot
         if settings.isReadOnly { return "this console is read-only" }
         if case .served = snapshot.source {

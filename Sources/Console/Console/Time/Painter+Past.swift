@@ -13,7 +13,7 @@ extension Painter {
             nanoseconds: cluster.snapshot.wallTime(of: past.moment).nanoseconds
         )
         let ago = past.present.now(at: model.now) - past.moment
-        return [Line(" HISTORY: \(time), \(Age.text(ago)) ago ", .bannerProduction)]
+        return [Line(" REWIND: \(time), \(Age.text(ago)) ago ", .bannerProduction)]
     }
 
     /// Draws the timeline with the events and the displayed time.
@@ -28,7 +28,7 @@ extension Painter {
         let keys: Line = [
             Span(" < >", .key), Span(" step ", .keyText), Span("{ }", .key),
             Span(" event ", .keyText), Span("B", model.whyNoBranch == nil ? .key : .dim),
-            Span(" branch ", .keyText), Span("F8", .key), Span(" now", .keyText),
+            Span(" continue ", .keyText), Span("F8", .key), Span(" now", .keyText),
         ]
         let from = clockText(start)
         let room = rect.columns - keys.width - from.width - 3

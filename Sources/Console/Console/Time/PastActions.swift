@@ -8,7 +8,7 @@ enum PastActions {
     static let all: [Action] = [
         Action(
             "past",
-            "Open or close the history; play or pause a recording",
+            "Rewind, or return to the present; play or pause a recording",
             keys: [.function(8)],
             in: [.global]
         ) {
@@ -42,12 +42,12 @@ enum PastActions {
         seek("replay.forward", "Go forward 10 seconds in a recording", ".", by: 10),
         Action(
             "past.branch",
-            "Branch: continue the simulation from the displayed time",
+            "Continue the simulation from the displayed time",
             keys: [.character("B")],
             in: [.global]
         ) { model in
             if let reason = model.whyNoBranch {
-                model.toast("cannot branch: \(reason)".safe, .warning)
+                model.toast("cannot continue from here: \(reason)".safe, .warning)
                 return []
             }
             return model.askToBranch()

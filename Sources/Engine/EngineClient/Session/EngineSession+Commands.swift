@@ -15,7 +15,7 @@ extension EngineSession {
     ) async throws(EngineError) -> CommandOutcome {
         try checkContact()
         defer {
-            schedule.expectChange()
+            if command.rarelyReadList != .configs { schedule.expectChange() }
             // The event stream may not be open yet.
             if let list = command.rarelyReadList { schedule.reload(list, changedAt: .now) }
             nudge.yield()
@@ -31,6 +31,16 @@ extension EngineSession {
             let path = "/volumes/\(percentEncoded(name))"
             _ = try await change(EngineRequest(.delete, path, query: query))
             return CommandOutcome()
+        case .updateConfig(let id, let version, let labels):
+            // Swarm changes only the labels, and compares the version itself, so a read is not needed.
+            guard let old = mirror.store.config(id)?.spec else { fallthrough }
+            return try await update(
+                "/configs/\(id)",
+                version: version,
+                query: [:],
+                from: ["Name": .string(old.name), "Labels": JSONValue(old.labels)],
+                to: ["Name": .string(old.name), "Labels": JSONValue(labels)]
+            )
         default: return try await execute(command, options)
         }
     }

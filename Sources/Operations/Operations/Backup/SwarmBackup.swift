@@ -134,7 +134,7 @@ package struct SwarmBackup: Codable, Sendable {
         networks = store.networks.map(\.spec.portable)
         configs = store.configs.filter {
             !ReleaseRecord.isRecord($0) && !DeploymentRecord.isRecord($0)
-                && $0.name != MaintenanceRecord.configName
+                && !ChangeHistory.isRecord($0) && $0.name != MaintenanceRecord.configName
         }.filter { !DataRecord.isRecord($0) }.map { VolumeRecord.current($0, in: store, now: now) }
         services = try store.services.map {
             try SavedService($0, specs[$0.id], in: store, now: now)

@@ -14,6 +14,7 @@ package enum InternalLabel {
         ("skep.releases", "the releases of a service"),
         ("skep.deploy", "a deployment in a stack's history"),
         ("skep.data-nodes", "the nodes with a service's data"),
+        (ChangeHistory.label, "the history of changes"),
     ]
 
     package static func contains(_ key: some StringProtocol) -> Bool {

@@ -19,6 +19,13 @@ package struct CanaryRequest: ChangeRequest {
         self.subject = subject
     }
 
+    package func title(of name: String) -> String {
+        switch kind {
+        case .promote(let isFull): "rollout promote \(name)" + (isFull ? " --full" : "")
+        case .abort: "rollout abort \(name)"
+        }
+    }
+
     package func draft(in snapshot: ClusterSnapshot) -> ChangeDraft {
         let store = snapshot.store
         let canaries = Canary.all(of: store.canaries(of: subject), in: store, now: snapshot.now)

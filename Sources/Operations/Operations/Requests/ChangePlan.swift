@@ -19,6 +19,12 @@ package struct AdmittedCommand: Hashable, Sendable {
     /// Whether the user has typed the command, as after `:docker`.
     package fileprivate(set) var isVerbatim = false
 
+    /// The user's request, as the history shows it.
+    package fileprivate(set) var title: String?
+
+    /// Whether an operation has sent the command as one of its steps.
+    package fileprivate(set) var isStep = false
+
     /// The writes for a forecast, which can write each version of a service only once.
     package var simulatedWrites: [ClusterCommand] {
         preparations.uniqued().filter { $0.service == nil || $0.service != command.service } + [
@@ -113,6 +119,10 @@ package struct ChangePlan: Sendable {
         let admission = Admission(store: store, now: now, requester: requester)
         refusals = draft.resources.compactMap(admission.refusal(of:))
         for command in draft.commands { add(command, admission) }
+        for index in steps.indices {
+            steps[index].title = draft.title
+            steps[index].isStep = requester.operation != nil
+        }
     }
 
     private mutating func add(_ command: ClusterCommand, _ admission: Admission) {

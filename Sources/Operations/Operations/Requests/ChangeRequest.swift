@@ -8,6 +8,9 @@ package import SwarmStore
 package protocol ChangeRequest: Sendable {
     func draft(in snapshot: ClusterSnapshot) -> ChangeDraft
 
+    /// The request as the history shows it, without any value that can be a credential.
+    func title(of subject: String) -> String
+
     /// Decides how to continue after a version conflict has rejected some commands of a draft.
     func resolve(_ conflicts: [ServiceID], of draft: ChangeDraft, in snapshot: ClusterSnapshot)
         -> ConflictResolution
@@ -27,7 +30,8 @@ extension ChangeRequest {
     )
         -> ChangePlan
     {
-        let draft = draft(in: snapshot)
+        var draft = draft(in: snapshot)
+        draft.title = title(of: draft.subject)
         var requester = Requester(accepting: accepted)
         requester.inventories = inventories
         requester.rollsBack = !draft.rollbacks.isEmpty
@@ -45,6 +49,7 @@ extension ChangeRequest {
 package struct ChangeDraft: Sendable {
     /// The name of the service, stack or node.
     package var subject = ""
+    var title: String?
     var commands: [ClusterCommand] = []
     var resources: [ClaimedResource] = []
 

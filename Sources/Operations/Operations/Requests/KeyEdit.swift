@@ -33,3 +33,8 @@ package struct KeyEdit: Hashable, Sendable {
         if let value { environment.insert("\(name)=\(value)", at: first ?? environment.count) }
     }
 }
+
+extension [KeyEdit] {
+    /// The keys without their values, with `-` after each one that is removed.
+    var names: String { map { $0.value == nil ? $0.name + "-" : $0.name }.joined(separator: " ") }
+}

@@ -20,6 +20,16 @@ package struct NodeRequest: ChangeRequest {
         self.id = id
     }
 
+    package func title(of name: String) -> String {
+        switch kind {
+        case .availability(.active): "activate \(name)"
+        case .availability(.pause): "pause \(name)"
+        case .availability(.drain): "drain \(name) --now"
+        case .role(let role): "\(role == .manager ? "promote" : "demote") \(name)"
+        case .labels(let edits): "label \(name) \(edits.names)"
+        }
+    }
+
     package func draft(in snapshot: ClusterSnapshot) -> ChangeDraft {
         guard let node = snapshot.store.node(id) else {
             return ChangeDraft(subject: id.short, rejection: "the \(word: "node") no longer exists")

@@ -42,6 +42,24 @@ package struct ServiceRequest: ChangeRequest {
         self.owner = owner
     }
 
+    package func title(of name: String) -> String {
+        switch kind {
+        case .scale(let replicas): "scale \(name)=\(replicas)"
+        case .stop: "stop \(name)"
+        case .start: "start \(name)"
+        case .pause: "rollout pause \(name)"
+        case .resume: "rollout resume \(name)"
+        case .rollback(let number, _): "rollout undo \(name)" + (number.map { " --to \($0)" } ?? "")
+        case .restart: "restart \(name)"
+        case .image(let image, let canary, _, _):
+            "set image \(name)=\(ImageMessages.short(image))"
+                + (canary == nil ? "" : " as a canary")
+        case .unresolvedImage(let image): "set image \(name)=\(ImageMessages.short(image))"
+        case .environment(let edits): "set env \(name) \(edits.names)"
+        case .labels(let edits): "label \(name) \(edits.names)"
+        }
+    }
+
     package func draft(in snapshot: ClusterSnapshot) -> ChangeDraft {
         guard let service = snapshot.store.service(id) else {
             return ChangeDraft(

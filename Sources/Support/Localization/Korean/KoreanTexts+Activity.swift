@@ -76,5 +76,55 @@ extension KoreanTexts {
             이전 태스크가 멈추는 동안 대기 중
         %@ is pending while its old task stops%@
             %@ 이전 태스크가 멈추는 동안 대기 중%@
+        history
+            변경 이력
+        the history of changes
+            변경 이력
+        list who changed the swarm, with each result and downtime
+            누가 스웜을 바꿨는지 결과, 중단 시간과 함께 표시
+        No changes found
+            변경 내역이 없습니다
+        CHANGE
+            변경
+        note: %@
+            메모: %@
+        Unfinished: %@: %@. %@
+            끝나지 않음: %@: %@. %@
+        These changes were rehearsed on a simulated copy of %@.
+            %@의 시뮬레이션 사본에서 리허설한 변경입니다.
+        done in %@
+            %@ 만에 완료
+        failed after %@
+            %@ 뒤 실패
+        timed out after %@
+            %@ 뒤 시간 초과
+        interrupted at an unknown time
+            알 수 없는 시각에 중단됨
+        interrupted after %@
+            %@ 뒤 중단됨
+        sent without waiting for the result
+            결과를 기다리지 않고 보냄
+        still running
+            아직 실행 중
+        running or interrupted
+            실행 중이거나 중단됨
+        no downtime
+            서비스 중단 없음
+        %@ was down until %@
+            %@ 서비스가 %@까지 중단됨
+        %@ was down for %@
+            %@ 서비스가 %@ 동안 중단됨
+        %@ went down at %@
+            %@ 서비스가 %@에 중단됨
+        started
+            시작됨
+        To play a bad release, use the tag crash, unhealthy or missing.
+            잘못된 릴리스를 재현하려면 crash, unhealthy 또는 missing 태그를 사용하세요.
+        A service stays healthy while a service that it needs, such as its database, is down.
+            데이터베이스처럼 필요한 서비스가 중단되어도 서비스는 정상으로 남습니다.
+        Afterward, :history lists what you did, and :save FILE saves that list.
+            끝나면 :history가 실행한 작업을 보여 주고, :save FILE이 그 목록을 저장합니다.
+        %@; %@
+            =
         """#
 }

@@ -12,7 +12,7 @@ extension KoreanTexts {
             붙여넣기는 입력란에서만 됩니다. 먼저 : 또는 /를 누르세요
         %@ in progress: press ^c again to quit anyway
             %@ 진행 중입니다. ^c를 다시 누르면 종료합니다
-        no more views in the history
+        no more views
             다른 화면이 없습니다
         %@ has no action on this screen; press %@ to list the keys
             %@: 이 화면에 없는 키입니다. 키 목록은 %@

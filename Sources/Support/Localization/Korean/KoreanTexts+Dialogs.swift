@@ -12,10 +12,8 @@ extension KoreanTexts {
             실행할 수 있는 항목이 없습니다
         OK
             확인
-        Branch at %@
-            %@ 시점에서 분기
-        Branch
-            분기
+        Continue from %@
+            %@ 시점부터 계속
         The cluster rewinds to %@ and its clock is paused.
             클러스터를 %@ 시점으로 되돌리고 멈춰 둡니다.
         To resume, press F9 to show the clock, then press Space.
@@ -26,9 +24,9 @@ extension KoreanTexts {
             지금까지의 저널은 클러스터 옆에 파일로 보관합니다.
         Both files are deleted when this cluster's console exits.
             이 클러스터의 콘솔을 끝내면 둘 다 삭제됩니다.
-        the discarded history is saved in %@ until this console exits
+        the discarded timeline is saved in %@ until this console exits
             그 뒤의 기록은 이 콘솔을 끝낼 때까지 보관합니다: %@
-        the discarded history is saved in %@
+        the discarded timeline is saved in %@
             그 뒤의 기록을 보관한 곳: %@
         Safe drain
             안전 드레인

@@ -160,9 +160,9 @@ extension KoreanTexts {
             what-if는 what-if drain NODE 같은 변경 명령만 예측합니다
         nothing to forecast: add the missing value to the command
             예측할 내용이 없습니다. 수량이나 대상을 입력하세요
-        forecasts are not available in the history: press F8 to return to the present
+        forecasts are not available while you rewind: press F8 to return to the present
             현재 시점에서만 예측할 수 있습니다. F8로 돌아갑니다
-        placement is not available in the history: press F8 to return to the present
+        placement is not available while you rewind: press F8 to return to the present
             스케줄러는 현재 시점만 압니다. F8로 돌아갑니다
         the new node
             새 노드

@@ -10,7 +10,7 @@ extension KoreanTexts {
             경로를 찾는 중 …
         %@ open, %@ total, via %@
             열림 %@, 전체 %@, %@ 사용
-        cannot forward ports in the history: press F8 to return to the present
+        cannot forward ports while you rewind: press F8 to return to the present
             과거에는 포트가 없습니다. F8로 현재로 갑니다
         local port %@ is already forwarded to %@
             이 컴퓨터의 포트 %@{은} 이미 %@{으로} 이어집니다

@@ -8,8 +8,8 @@ extension KoreanTexts {
             준비된 레플리카
         releases of %@
             %@의 릴리스
-        (by %@)
-            (작성자 %@)
+        %@ (by %@)
+            %@ (작성자 %@)
         Save an incident report as Markdown
             장애 보고서를 Markdown으로 저장
         save the timeline, spec changes, causes and logs as Markdown; report! overwrites a file
@@ -50,12 +50,12 @@ extension KoreanTexts {
             마지막 정상
         back to #%@
             #%@(으)로 롤백
-        %@: release %@: %@%@
-            %@: 릴리스 %@: %@%@
+        %@: release %@: %@
+            %@: 릴리스 %@: %@
         %@: rolled back after a failure of %@
             %@: 실패로 롤백됨: %@
-        stack %@: deployment %@%@%@
-            스택 %@: 배포 %@%@%@
+        stack %@: deployment %@%@
+            스택 %@: 배포 %@%@
         %@: %@ tasks %@%@
             %@: 태스크 %@개 %@%@
         node %@: %@
@@ -110,8 +110,8 @@ extension KoreanTexts {
             노드가 돌아옴
         ended
             끝남
-        maintenance of %@: %@%@
-            %@ 유지보수: %@%@
+        maintenance of %@: %@
+            %@ 유지보수: %@
         %@: volume %@ was moved to %@
             %@: %@ 볼륨을 %@ 노드로 옮김
         cannot reach %@

@@ -16,9 +16,9 @@ extension KoreanTexts {
             뒤로
         Switch to the previous view and back
             이전 화면으로, 다시 돌아오기
-        Go back in the view history
+        Go to the previous view
             방문 기록의 이전 화면
-        Go forward in the view history
+        Go to the next view
             방문 기록의 다음 화면
         Refresh now
             지금 새로 고침

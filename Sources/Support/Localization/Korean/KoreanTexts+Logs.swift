@@ -84,7 +84,7 @@ extension KoreanTexts {
             아직 검색 중
         not found
             찾지 못했습니다
-        · HISTORY: lines until %@
+        · REWIND: lines until %@
             · 과거: %@까지의 로그
         no lines recorded yet: a recording has only the lines that were displayed
             지금까지 기록된 로그가 없습니다. 콘솔에 표시된 로그만 기록됩니다

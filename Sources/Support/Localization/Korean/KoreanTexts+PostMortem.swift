@@ -4,7 +4,7 @@ extension KoreanTexts {
             그 전에 있었던 일
         Placement
             스케줄러의 답
-        not available in the history: press F8 to return to the present
+        not available while you rewind: press F8 to return to the present
             노드는 현재만 알려 줍니다. F8로 현재로 갑니다
         none: the task is not replaced
             none: 대신할 태스크가 없습니다

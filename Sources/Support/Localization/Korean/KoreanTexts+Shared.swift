@@ -269,8 +269,6 @@ extension KoreanTexts {
             시계
         clock
             시계
-        branch
-            분기
         a console for Docker Swarm and simulated clusters
             도커 스웜과 시뮬레이션 클러스터를 위한 콘솔
         You have no cluster on this machine yet. Choose how to start:

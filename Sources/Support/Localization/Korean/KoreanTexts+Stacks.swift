@@ -24,8 +24,8 @@ extension KoreanTexts {
             결과는 :events에서, 입력한 키는 화면 맨 아래에서 볼 수 있습니다.
         No operations have been started from this console yet.
             아직 여기서 클러스터에 요청한 작업이 없습니다.
-        See :events for changes made by other clients.
-            다른 곳에서 요청한 작업은 :events에서 볼 수 있습니다.
+        See :history for the changes of other clients.
+            다른 곳에서 요청한 작업은 :history에서 볼 수 있습니다.
         … in progress
             … 진행 중
         ✓ done in %@

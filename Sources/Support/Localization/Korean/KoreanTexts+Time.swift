@@ -10,21 +10,21 @@ extension KoreanTexts {
             이전 이벤트
         Next event
             다음 이벤트
-        Branch: continue the simulation from the displayed time
-            여기서 분기: 보이는 시점이 현재가 됨
-        cannot branch: %@
-            분기: %@
+        Continue the simulation from the displayed time
+            보이는 시점부터 시뮬레이션 계속
+        cannot continue from here: %@
+            여기서 계속할 수 없습니다: %@
         you are already viewing the present
             이미 현재 시점입니다
-        HISTORY: %@, %@ ago
-            과거: %@, %@ 전
-        you are viewing the history; press F8 to return to the present
+        REWIND: %@, %@ ago
+            되감기: %@, %@ 전
+        you are rewinding; press F8 to return to the present
             과거 시점입니다. F8로 현재로 돌아갑니다
-        no earlier history
+        no earlier snapshot
             이보다 이전 상태가 없습니다
         no earlier events
             이보다 이전 이벤트가 없습니다
-        press F8 to open the history first
+        press F8 to rewind first
             먼저 F8로 과거로 이동하세요
         this point is too far back and can only be viewed
             너무 오래전이라 볼 수만 있습니다
@@ -42,8 +42,8 @@ extension KoreanTexts {
             1초
         real time
             실시간
-        Open or close the history; play or pause a recording
-            과거로 이동, 현재로 복귀, 녹화 재생
+        Rewind, or return to the present; play or pause a recording
+            되감기, 현재로 복귀, 녹화 재생
         jump to a position in a recording
             녹화의 다른 시점으로 이동
         REPLAY %@%@ %@

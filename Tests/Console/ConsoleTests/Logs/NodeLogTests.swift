@@ -104,7 +104,7 @@ struct NodeLogTests {
         driver.type("<f8><lt>")
         #expect(driver.text.contains("written in second 2"))
         #expect(!driver.text.contains("written in second 3"))
-        #expect(driver.text.contains("HISTORY: lines until"))
+        #expect(driver.text.contains("REWIND: lines until"))
         driver.type(">")
         #expect(driver.text.contains("written in second 3"))
         #expect(!driver.text.contains("written in second 4"))

@@ -61,9 +61,9 @@ struct PastTests {
     @Test func `shows history under a banner and blocks changes`() {
         var (driver, _) = scenario()
         driver.command("services")
-        #expect(!driver.text.contains("HISTORY"))
+        #expect(!driver.text.contains("REWIND"))
         driver.type("<f8>")
-        #expect(driver.text.contains("HISTORY"))
+        #expect(driver.text.contains("REWIND"))
         driver.command("scale shop_web 9")
         #expect(driver.prompt?.error == ConsoleModel.pastReason.english)
         driver.type("<esc>")
@@ -71,7 +71,7 @@ struct PastTests {
         #expect(driver.dialog == nil)
         #expect(driver.text.contains(ConsoleModel.pastReason.english))
         driver.type("<f8>")
-        #expect(!driver.text.contains("HISTORY"))
+        #expect(!driver.text.contains("REWIND"))
         driver.command("scale shop_web 9")
         #expect(driver.dialog != nil)
         #expect(driver.takeCommands() == [])
@@ -129,14 +129,14 @@ struct PastTests {
         driver.command("why shop_web")
         #expect(
             driver.text.contains(
-                "placement is not available in the history: press F8 to return to the present"
+                "placement is not available while you rewind: press F8 to return to the present"
             )
         )
         #expect(driver.takeEffects().isEmpty)
         driver.command("whatif drain node2")
         #expect(
             driver.prompt?.error
-                == "forecasts are not available in the history: press F8 to return to the present"
+                == "forecasts are not available while you rewind: press F8 to return to the present"
         )
     }
 
@@ -146,7 +146,7 @@ struct PastTests {
         let moment = try #require(driver.model.history.past?.moment)
         driver.type("B")
         #expect(driver.model.history.past == nil)
-        #expect(driver.dialog?.contents.title.english.hasPrefix("Branch at") == true)
+        #expect(driver.dialog?.contents.title.english.hasPrefix("Continue from") == true)
         // An idle cluster sends no snapshots, but its time still advances.
         driver.type("<esc>")
         driver.pass(.seconds(300))
@@ -158,7 +158,7 @@ struct PastTests {
             return
         }
         driver.send(.outcome(id, .success(CommandOutcome(createdID: "/home/ann/other"))))
-        #expect(driver.text.contains("the discarded history is saved in /home/ann/other"))
+        #expect(driver.text.contains("the discarded timeline is saved in /home/ann/other"))
         demo = DemoCluster()
         demo.builder.era = 1
         demo.builder.clock.isPaused = true
@@ -183,7 +183,7 @@ struct PastTests {
         driver.send(.outcome(id, .success(CommandOutcome(createdID: "/tmp/other"))))
         #expect(
             driver.text.contains(
-                "the discarded history is saved in /tmp/other until this console exits"
+                "the discarded timeline is saved in /tmp/other until this console exits"
             )
         )
     }
@@ -191,7 +191,7 @@ struct PastTests {
     @Test func `a live cluster's history can be viewed but not branched`() {
         var (driver, _) = scenario(live: true)
         driver.type("<f8>")
-        #expect(driver.text.contains("HISTORY"))
+        #expect(driver.text.contains("REWIND"))
         driver.type("B")
         #expect(driver.dialog == nil)
         #expect(driver.text.contains("the clock of a live cluster cannot be changed"))

@@ -1,0 +1,105 @@
+import Basics
+package import ClusterSession
+package import SwarmModel
+import SwarmStore
+
+/// Measures how long the services of a change have no running task.
+///
+/// Snapshots can be seconds apart, so the times are those at which a manager recorded each task's change.
+package struct DowntimeMeter: Sendable {
+    private struct Watch {
+        var downtime: Downtime
+        /// The tasks that served in the latest snapshot.
+        var serving: [TaskID]
+        /// Whether the service has been down since an unknown time.
+        var wasDown = false
+        /// Whether the change has written to the service or to its node.
+        var isAffected = true
+    }
+
+    private var watches: [ServiceID: Watch] = [:]
+
+    package init() {}
+
+    /// Continues the outages that earlier changes have left, because this one can end them.
+    package init(in snapshot: ClusterSnapshot) {
+        let store = snapshot.store
+        guard store.services.contains(where: { store.tally(of: $0.id).running == 0 }) else {
+            return
+        }
+        var latest: [String: WallTime] = [:]
+        for downtime in ChangeHistory(in: store).entries.flatMap(\.downtime) {
+            latest[downtime.service] = downtime.since
+        }
+        for (name, since) in latest {
+            guard let service = store.service(named: name),
+                snapshot.wallTime(of: service.meta.createdAt) <= since
+            else { continue }
+            let hasRunSince = store.tasks(of: service.id).contains { task in
+                let isLater = snapshot.wallTime(of: task.meta.createdAt) >= since
+                return task.isServing || isLater && task.isDead && task.status.container != nil
+            }
+            if hasRunSince { continue }
+            let downtime = Downtime(service: name, since: since)
+            watches[service.id] = Watch(downtime: downtime, serving: [], isAffected: false)
+        }
+    }
+
+    /// The services that were down, by name.
+    package var downtime: [Downtime] {
+        watches.values.filter { $0.isAffected || $0.downtime.since == nil }.map(\.downtime)
+            .filter { $0 != Downtime(service: $0.service) }
+            .sorted { $0.service < $1.service }
+    }
+
+    /// Starts to measure the services that a write can stop, given the cluster before it.
+    package mutating func include(_ command: ClusterCommand, in snapshot: ClusterSnapshot) {
+        let store = snapshot.store
+        for service in command.affectedServices(in: store).compactMap({ store.service($0) }) {
+            watches[service.id]?.isAffected = true
+            guard watches[service.id] == nil,
+                !Workload(of: service, in: store, now: snapshot.now).exits
+            else { continue }
+            let serving = store.tasks(of: service.id).filter(\.isServing).map(\.id)
+            watches[service.id] = Watch(
+                downtime: Downtime(service: service.name),
+                serving: serving,
+                wasDown: serving.isEmpty && service.spec.mode.replicas != 0
+            )
+        }
+    }
+
+    package mutating func observe(_ snapshot: ClusterSnapshot) {
+        for (id, watch) in watches {
+            // The user has asked for a removal, so it is no outage.
+            watches[id] = snapshot.store.service(id).map { advanced(watch, of: $0, to: snapshot) }
+        }
+    }
+
+    private func advanced(_ watch: Watch, of service: Service, to snapshot: ClusterSnapshot)
+        -> Watch
+    {
+        let store = snapshot.store
+        let serving = store.tasks(of: service.id).filter(\.isServing)
+        var next = watch
+        next.serving = serving.map(\.id)
+        if watch.serving.contains(where: { store.task($0)?.isServing == true }) { return next }
+
+        // Swarm deletes the task of a removed slot as soon as it has stopped.
+        let ends = watch.serving.map { (store.task($0)?.meta ?? service.meta).updatedAt }
+        if let end = ends.max() { next.downtime.since = snapshot.wallTime(of: end) }
+        guard let start = serving.map(\.meta.updatedAt).min().map(snapshot.wallTime) else {
+            return next
+        }
+        if let since = next.downtime.since {
+            let length = max(0, (start - since).nanoseconds / 1_000_000)
+            next.downtime.milliseconds = UInt32(
+                clamping: Int64(next.downtime.milliseconds) + length
+            )
+        } else if watch.wasDown {
+            next.downtime.until = start
+        }
+        next.downtime.since = nil
+        return next
+    }
+}
