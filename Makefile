@@ -75,6 +75,7 @@ help: ## list the targets
 deps: ## install missing system packages with apt
 	@missing=""; \
 	[ -e /usr/include/ncurses.h ] || missing="$$missing libncurses-dev"; \
+	[ -e /usr/include/pcre2.h ] || missing="$$missing libpcre2-dev"; \
 	[ -e /usr/include/sqlite3.h ] || missing="$$missing libsqlite3-dev"; \
 	[ -e /usr/include/yaml.h ] || missing="$$missing libyaml-dev"; \
 	[ -e /usr/include/zlib.h ] || missing="$$missing zlib1g-dev"; \

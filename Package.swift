@@ -83,13 +83,15 @@ let support = layer(
     "Support",
     [
         .systemLibrary(name: "COpenSSL"),
+        .systemLibrary(name: "CPCRE2"),
         .systemLibrary(name: "CSQLite"),
         .systemLibrary(name: "CYAML"),
         .systemLibrary(name: "CZlib"),
         .systemLibrary(name: "CZstd"),
         .target(name: "CTOML"),
-        .target(name: "CProgram", cSettings: origin),
-        library("Basics", ["COpenSSL", heap]),
+        .target(name: "CProgram"),
+        library("PureCalls", ["CPCRE2", "CZlib"]),
+        library("Basics", ["COpenSSL", "PureCalls", heap]),
         library("POSIX", ["Basics"]),
         library("Cells", ["Basics"]),
         .target(name: "EmbeddedFiles", swiftSettings: house, plugins: ["EmbedFiles"]),
@@ -116,7 +118,7 @@ let core = layer(
         library("Orchestration", store),
         library("Overlay", store),
         library("Replicas", model),
-        library("ContainerShell", model),
+        library("ContainerShell", model + ["TarArchives"]),
         library("Machines", session + ["ContainerShell", "Decompression"]),
         library(
             "Agents",
@@ -262,9 +264,11 @@ let layers = [
 .flatMap { $0 }
 let program = [
     library("CLI", layers.map { .byName(name: $0.name) } + [argumentParser]),
+    // Only the executable depends on the commit, so a new commit recompiles nothing else.
+    .target(name: "CCommit", path: "Sources/Support/CCommit", cSettings: origin),
     .executableTarget(
         name: "skep",
-        dependencies: ["CLI"],
+        dependencies: ["CLI", "CCommit"],
         swiftSettings: house,
         linkerSettings: linking
     ),

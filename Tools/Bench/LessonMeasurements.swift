@@ -46,7 +46,7 @@ extension Measurement {
             managers: cluster.world.managersSummary
         )
         snapshot.loadBalancers = cluster.world.loadBalancers
-        let (read, problems) = LessonFile.read(lesson, file: "bench.yml") { _ in "" }
+        let (read, problems) = LessonFile.read(lesson.utf8, file: "bench.yml") { _ in "" }
         guard problems.isEmpty, let goal = read.steps.first?.goal else {
             throw Unmeasurable("\(problems)")
         }

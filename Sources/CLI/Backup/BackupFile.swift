@@ -32,10 +32,10 @@ enum BackupFile {
             )
         }
         // An extracted file works too, so that it can be edited.
-        let json =
-            SingleFileArchive.file(named: SwarmBackup.fileName, in: bytes)
-            ?? (try? Array(TextFile.text(of: bytes).utf8)) ?? bytes
-        do { return try SwarmBackup(json: json) } catch { throw RunError("\(path): \(error)") }
+        do {
+            let member = SingleFileArchive.file(named: SwarmBackup.fileName, in: bytes)
+            return try SwarmBackup(json: member ?? Array(TextFile.text(of: bytes).utf8))
+        } catch { throw RunError("\(path): \(error)") }
     }
 
     private static func unpacked(_ file: [UInt8], from path: String) throws -> [UInt8] {

@@ -104,12 +104,12 @@ extension SystemEnvironment {
     private static func replace(_ name: String, _ text: String, limit: mode_t = 0o777) -> Int32 {
         let path = URL(filePath: name).resolvingSymlinksInPath().path
         if isDirectory(path) { return EISDIR }
-        let draft = "\(path).skep-\(getpid())"
         var old = stat()
-        let error = create(draft, text, mode: (stat(path, &old) == 0 ? old.st_mode : 0o666) & limit)
-        guard error == 0, rename(draft, path) != 0 else { return error }
-        defer { _ = unlink(draft) }
-        return errno
+        let mode = (stat(path, &old) == 0 ? old.st_mode : 0o666) & limit
+        do { try AtomicFile(for: path, mode: mode).commit(Array(text.utf8)) } catch {
+            return error.code
+        }
+        return 0
     }
 
     /// Creates a file that must not exist yet.

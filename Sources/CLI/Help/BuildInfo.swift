@@ -4,6 +4,7 @@ import Ciphers
 import Curses
 import Hosting
 import Decompression
+import PureCalls
 import Theming
 import YAMLText
 
@@ -26,7 +27,8 @@ enum BuildInfo {
             "glibc \(String(cString: cportable_libc_version()))", "OpenSSL \(OpenSSL.version)",
             "SQLite \(SQLite.version)", "libyaml \(LibYAML.version)",
             "toml++ \(TOMLLibrary.version)", "zlib \(Gzip.libraryVersion)",
-            "zstd \(String(cString: ZSTD_versionString()))", CursesScreen.library,
+            "zstd \(String(cString: ZSTD_versionString()))",
+            "PCRE2 \(RegularExpression.libraryVersion)", CursesScreen.library,
         ]
         let title =
             cportable_is_static()

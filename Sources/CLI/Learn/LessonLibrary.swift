@@ -13,7 +13,7 @@ struct LessonLibrary {
 
     /// The built-in lessons.
     static let own = LessonLibrary(
-        EmbeddedFiles.files(in: "lessons").map { read($0.path, $0.text).lesson }
+        EmbeddedFiles.files(in: "lessons").map { read($0.path, Array($0.text.utf8)).lesson }
     )
 
     init(_ lessons: [Lesson]) {
@@ -82,7 +82,7 @@ struct LessonLibrary {
     /// Reads a lesson file and returns the lesson with its problems.
     static func read(file: String) -> (lesson: Lesson, problems: [LessonProblem]) {
         do throws(UnreadableLessonFile) {
-            return read(file, try contents(of: file))
+            return read(file, try bytes(of: file))
         } catch {
             return (Lesson(), [LessonProblem(file: file, line: 1, message: error.reason)])
         }
@@ -90,9 +90,9 @@ struct LessonLibrary {
 
     private static func read(
         _ path: String,
-        _ text: String
+        _ text: [UInt8]
     ) -> (lesson: Lesson, problems: [LessonProblem]) {
-        let isOwn = EmbeddedFiles.all[path] == text
+        let isOwn = EmbeddedFiles.all[path]?.utf8.elementsEqual(text) ?? false
         let directory = path.split(separator: "/", omittingEmptySubsequences: false).dropLast()
             .joined(separator: "/")
         return LessonFile.read(text, file: path) { name throws(UnreadableLessonFile) in
@@ -112,13 +112,15 @@ struct LessonLibrary {
     }
 
     private static func contents(of path: String) throws(UnreadableLessonFile) -> String {
-        do {
-            let bytes = try InputFile.read(path.expandingHome, limit: InputFile.textLimit)
-            return try TextFile.text(of: bytes)
-        } catch let error as InputFile.ReadError {
-            throw UnreadableLessonFile(reason: error.description)
-        } catch {
+        let bytes = try bytes(of: path)
+        do { return try TextFile.text(of: bytes) } catch {
             throw UnreadableLessonFile(reason: "\(path): \(error)")
+        }
+    }
+
+    private static func bytes(of path: String) throws(UnreadableLessonFile) -> [UInt8] {
+        do { return try InputFile.read(path.expandingHome, limit: InputFile.textLimit) } catch {
+            throw UnreadableLessonFile(reason: error.description)
         }
     }
 }

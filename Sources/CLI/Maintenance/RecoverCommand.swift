@@ -56,7 +56,6 @@ struct RecoverCommand: ScriptCommand {
     )
     var dataPathAddr: String?
 
-    @Flag(help: .hidden) var force = false
     @OptionGroup var change: ChangeOptions
 
     func validate() throws {
@@ -76,7 +75,7 @@ struct RecoverCommand: ScriptCommand {
         }
         var recovery = ForceNewCluster(on: survivor)
         recovery.confirm = confirm
-        recovery.isConfirmed = change.yes.isSet || force
+        recovery.isConfirmed = change.yes.isSet
         recovery.listenAddress = listenAddr
         recovery.dataPathAddress = dataPathAddr
         try await run.perform(recovery, isDryRun: change.isDryRun)

@@ -20,7 +20,6 @@ char *terminfo_replace(const char *terminfo);
 void terminfo_put_back(char *before);
 /* Whether the terminal's entry has this string capability. */
 bool terminfo_has(const char *name);
-bool terminfo_has_flag(const char *name);
 /* Whether the terminal has an alternate screen, which preserves the shell's output. */
 bool terminfo_has_second_screen(void);
 /* Builds the sequence that restores the terminal, and arms the guard with it. */

@@ -61,8 +61,9 @@ bool cn_window_size(int *columns, int *rows)
     return true;
 }
 
-static void transmit_bytes(const uint8_t *bytes, size_t left)
+static void transmit(const char *bytes)
 {
+    size_t left = strlen(bytes);
     while (left > 0) {
         ssize_t count = write(STDOUT_FILENO, bytes, left);
         if (count < 0 && errno == EINTR) continue;
@@ -78,21 +79,11 @@ static void transmit_bytes(const uint8_t *bytes, size_t left)
     }
 }
 
-static void transmit(const char *text)
-{
-    transmit_bytes((const uint8_t *)text, strlen(text));
-}
-
 void cn_transmit(const char *text)
 {
     if (guard_is_gone()) return;
     fflush(stdout);
     transmit(text);
-}
-
-void cn_transmit_bytes(const uint8_t *bytes, size_t count)
-{
-    if (!guard_is_gone()) transmit_bytes(bytes, count);
 }
 
 /* ---- Sessions ---- */
@@ -203,7 +194,6 @@ void cn_leave(void)
     if (knows_paste) transmit("\033[?2004l");
     if (!terminfo_has_second_screen()) {
         bkgdset(' ');
-        /* Frames may have bypassed ncurses, which then assumes that the screen is empty. */
         cn_forget();
         cn_flush();
     }
@@ -241,10 +231,6 @@ void cn_resize(int columns, int rows)
     resizeterm(rows, columns);
     restore_arm(knows_paste, wants_mouse, title[0] != '\0');
 }
-
-/* The families known to support bracketed paste also support xterm's styles and cursor moves. */
-bool cn_reads_as_xterm(void) { return knows_paste; }
-bool cn_erases_in_color(void) { return terminfo_has_flag("bce"); }
 
 int cn_columns(void) { return COLS; }
 int cn_rows(void) { return LINES; }

@@ -20,11 +20,6 @@ bool terminfo_has(const char *name)
     return value != NULL && value != (char *)-1 && value[0] != '\0';
 }
 
-bool terminfo_has_flag(const char *name)
-{
-    return tigetflag((char *)name) > 0;
-}
-
 char *terminfo_replace(const char *terminfo)
 {
     const char *value = getenv("TERMINFO");

@@ -35,34 +35,20 @@ package struct ConfigReader {
     /// Parses a configuration, omitting invalid settings.
     ///
     /// - Parameters:
-    ///   - text: YAML.
+    ///   - bytes: YAML.
     ///   - file: The file name to use in messages.
     ///   - themes: The valid theme names; empty allows any name.
     /// - Returns: The configuration, and its errors sorted by line.
-    package static func read(
-        _ text: String,
-        file: String,
-        themes: [String] = []
-    ) -> (configuration: UserConfiguration, problems: [ConfigProblem]) {
-        var reader = ConfigReader(file: file, themes: themes)
-        reader.read(text)
-        if !reader.problems.isEmpty { reader.keepLostReadOnlySettings(in: text) }
-        let ordered = reader.problems.sorted { ($0.line, $0.message) < ($1.line, $1.message) }
-        return (reader.configuration, ordered)
-    }
-
-    /// Parses the bytes of a file, like ``read(_:file:themes:)``.
     package static func read(
         bytes: [UInt8],
         file: String,
         themes: [String] = []
     ) -> (configuration: UserConfiguration, problems: [ConfigProblem]) {
-        do throws(TextFile.EncodingError) {
-            return read(try TextFile.settings(of: bytes), file: file, themes: themes)
-        } catch {
-            let problem = ConfigProblem(file: file, line: error.line, message: "\(error)")
-            return (.unreadable, [problem])
-        }
+        var reader = ConfigReader(file: file, themes: themes)
+        reader.read(bytes)
+        if !reader.problems.isEmpty { reader.keepLostReadOnlySettings(in: bytes) }
+        let ordered = reader.problems.sorted { ($0.line, $0.message) < ($1.line, $1.message) }
+        return (reader.configuration, ordered)
     }
 
     private init(file: String, themes: [String]) {
@@ -70,12 +56,12 @@ package struct ConfigReader {
         self.themes = themes
     }
 
-    private mutating func read(_ source: String) {
+    private mutating func read(_ source: [UInt8]) {
         let root: YAMLElement?
         do throws(YAMLError) { root = try YAMLElement.settings(in: source) } catch {
-            let isYAML = if case .duplicateKey = error.kind { true } else { false }
+            let isSyntax = error.kind == .syntax || error.kind == .limit
             return report(
-                (isYAML ? "" : "invalid YAML: ") + error.problem,
+                (isSyntax ? "invalid YAML: " : "") + error.problem,
                 at: error.location.line
             )
         }
@@ -112,6 +98,11 @@ package struct ConfigReader {
             }
         }
         findConflicts()
+        if let line = problems.first?.line,
+            let advice = YAMLWhitespace.advice(for: source, errorLine: line)
+        {
+            report(advice, at: line)
+        }
     }
 
     // MARK: - Sections
@@ -228,7 +219,10 @@ package struct ConfigReader {
     }
 
     /// An error must not turn a read-only cluster into a writable one.
-    private mutating func keepLostReadOnlySettings(in source: String) {
+    private mutating func keepLostReadOnlySettings(in bytes: [UInt8]) {
+        guard let source = try? TextFile.text(of: bytes) else {
+            return configuration.defaults.assumeReadOnly()
+        }
         for context in readOnly.contextsWithLostSetting(in: source) {
             if let context {
                 configuration.contexts[context]?.assumeReadOnly()

@@ -19,8 +19,6 @@ struct CursesTerminal {
     private var decoder = KeyDecoder()
     /// The frame currently on screen; `nil` if a full redraw is needed.
     private var shown: Grid?
-    /// Writes frames on xterm-compatible terminals; on other terminals, ncurses draws them.
-    private var writer: FrameWriter?
     /// The last frame received, before it was fitted to the terminal size.
     private var latest: Grid?
 
@@ -43,15 +41,7 @@ struct CursesTerminal {
             hasDefaults: cn_has_default_colors(),
             define: { cn_define_pair($0, $1, $2) }
         )
-        let styles = CellStyles(theme: theme, depth: setup.depth)
-        pens = Pens(styles, numbering: setup.numbering)
-        if cn_reads_as_xterm() {
-            writer = FrameWriter(
-                styles: styles,
-                glyphs: glyphs,
-                erasesInColor: cn_erases_in_color()
-            )
-        }
+        pens = Pens(theme: theme, depth: depth, numbering: numbering)
         adoptBackground()
     }
 
@@ -72,9 +62,7 @@ struct CursesTerminal {
     }
 
     mutating func use(_ theme: Theme) {
-        let styles = CellStyles(theme: theme, depth: depth)
-        pens = Pens(styles, numbering: numbering)
-        writer?.use(styles)
+        pens = Pens(theme: theme, depth: depth, numbering: numbering)
         adoptBackground()
         shown = nil
     }
@@ -117,14 +105,7 @@ struct CursesTerminal {
 
     func use(mouse isDesired: Bool) { cn_use_mouse(isDesired) }
 
-    mutating func leave() {
-        putPenAway()
-        cn_leave()
-    }
-
-    private mutating func putPenAway() {
-        if let bytes = writer?.putPenAway() { cn_transmit_bytes(bytes, bytes.count) }
-    }
+    func leave() { cn_leave() }
 
     mutating func enter() {
         cn_enter()
@@ -132,10 +113,7 @@ struct CursesTerminal {
         adopt(size)
     }
 
-    mutating func close() {
-        putPenAway()
-        cn_close()
-    }
+    func close() { cn_close() }
 }
 
 extension CursesTerminal {
@@ -162,25 +140,7 @@ extension CursesTerminal {
     mutating func draw(_ frame: Grid) {
         latest = frame
         let grid = fitted(frame)
-        if writer == nil { drawByCurses(grid) } else { write(grid) }
-        shown = grid
-    }
-
-    private mutating func write(_ grid: Grid) {
-        if shown == nil {
-            // ncurses knows how to clear this terminal and has no content of its own to draw. It
-            // assumes that no style is active, so reset the style to avoid clearing with its
-            // background color.
-            cn_transmit("\u{1B}[m")
-            cn_forget()
-            cn_flush()
-            writer?.forget()
-        }
-        let bytes = writer?.bytes(from: shown ?? Grid(size: grid.size), to: grid) ?? []
-        cn_transmit_bytes(bytes, bytes.count)
-    }
-
-    private mutating func drawByCurses(_ grid: Grid) {
+        defer { shown = grid }
         let diff = GridDiff(from: shown, to: grid)
         guard !diff.isEmpty else { return }
         for run in diff.runs { draw(run, of: grid) }

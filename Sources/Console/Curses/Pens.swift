@@ -51,12 +51,14 @@ enum ColorNumbering {
 /// A cache of the ncurses attributes and color pair for each cell style, with pairs allocated on
 /// first use.
 struct Pens {
-    private let styles: CellStyles
+    private let styles: [ResolvedStyle]
+    private let depth: ColorDepth
     private let numbering: ColorNumbering
     private var pens: [UInt64: Pen] = [:]
 
-    init(_ styles: CellStyles, numbering: ColorNumbering) {
-        self.styles = styles
+    init(theme: Theme, depth: ColorDepth, numbering: ColorNumbering) {
+        styles = StyleRole.allCases.map { theme.style(for: $0, depth: depth) }
+        self.depth = depth
         self.numbering = numbering
     }
 
@@ -69,7 +71,10 @@ struct Pens {
     }
 
     private func make(for cell: Cell, pairs: inout ColorPairs) -> Pen {
-        let style = styles.style(of: cell)
+        var style = styles[Int(cell.role.rawValue)]
+        style.attributes.formUnion(cell.attributes)
+        if let index = cell.foreground { style.foreground = depth.nearest(to: .palette(index)) }
+        if let index = cell.background { style.background = depth.nearest(to: .palette(index)) }
         let background = numbering.number(of: style.background)
         let pair = pairs.pair(
             foreground: numbering.number(of: style.foreground),

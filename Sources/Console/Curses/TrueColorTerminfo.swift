@@ -1,3 +1,4 @@
+import Basics
 import FoundationEssentials
 
 /// Adds RGB color support to a terminfo entry.
@@ -21,9 +22,7 @@ enum TrueColorTerminfo {
 
     /// Returns a `TERMINFO` value that contains the entry inline.
     static func environmentValue(of entry: [UInt8]) -> String {
-        let digits = Array("0123456789ABCDEF".utf8)
-        let hex = entry.flatMap { [digits[Int($0 >> 4)], digits[Int($0 & 15)]] }
-        return "hex:" + String(decoding: hex, as: UTF8.self)
+        "hex:" + entry.hexadecimal.uppercased()
     }
 
     /// Loads the compiled entry from the directories that common ncurses builds search.

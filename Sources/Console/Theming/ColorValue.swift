@@ -1,3 +1,5 @@
+import Basics
+
 /// A color with red, green and blue components from 0 to 255.
 package struct RGB: Hashable, Sendable {
     package let red: UInt8
@@ -24,14 +26,7 @@ package struct RGB: Hashable, Sendable {
     }
 
     /// The color as `#rrggbb`.
-    package var hex: String {
-        "#"
-            + [red, green, blue].map { channel in
-                let digits = String(channel, radix: 16)
-                return digits.count == 1 ? "0" + digits : digits
-            }
-            .joined()
-    }
+    package var hex: String { "#" + [red, green, blue].hexadecimal }
 }
 
 /// A color, as specified in a theme and sent to a terminal.

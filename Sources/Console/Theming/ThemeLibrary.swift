@@ -130,7 +130,7 @@ extension ThemeLibrary {
             let problem = ThemeProblem(file: path, reason: .unreadable(error.reason))
             throw ThemeError(problems: [problem])
         }
-        do throws(TextFile.EncodingError) { return try TextFile.settings(of: bytes) } catch {
+        do throws(TextFile.EncodingError) { return try TextFile.text(of: bytes) } catch {
             let problem = ThemeProblem(
                 file: path,
                 line: error.line,

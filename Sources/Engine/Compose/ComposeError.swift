@@ -1,4 +1,4 @@
-package import Basics
+import Basics
 import SwarmModel
 
 package enum ComposeError: Error, Hashable, Sendable {
@@ -17,7 +17,7 @@ package enum ComposeError: Error, Hashable, Sendable {
     // Errors in reading the file.
     case noFiles
     case tooLarge(file: String, bytes: Int, limit: Int)
-    case encoding(TextFile.EncodingError, at: FileLocation)
+    case encoding(String, at: FileLocation)
 
     // YAML errors.
     case syntax(String, at: FileLocation)
@@ -115,7 +115,7 @@ extension ComposeError {
         switch self {
         case .tooLarge(_, let bytes, let limit):
             "the file is too large: \(bytes) bytes (the limit is \(limit))"
-        case .encoding(let problem, _): problem.description
+        case .encoding(let problem, _): problem
         case .empty: "the file is empty"
         case .topLevel(let found, _): "top-level object must be a mapping, found \(found)"
         default: "specify a Compose file (with --compose-file)"

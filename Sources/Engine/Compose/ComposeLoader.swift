@@ -31,8 +31,8 @@ package struct ComposeInput: Sendable {
 
     /// Parses one file into a YAML tree, or returns `nil` if the file is empty.
     func document(of file: SourceFile) throws(ComposeError) -> YAMLNode? {
-        let text = try file.text
-        guard let root = try YAMLReader.read(text, file: file.path, rules: rules) else {
+        try file.checkSize()
+        guard let root = try YAMLReader.read(file.bytes, file: file.path, rules: rules) else {
             return nil
         }
         guard root.mapping != nil else { throw .topLevel(found: root.found, at: root.location) }
@@ -47,7 +47,7 @@ package struct ComposeInput: Sendable {
             // The parser has already added the advice to a syntax error.
             if case .syntax = error { throw error }
             guard let location = error.location,
-                let text = try? files.first(where: { $0.path == location.file })?.text,
+                let text = files.first(where: { $0.path == location.file })?.bytes,
                 let advice = YAMLWhitespace.advice(for: text, errorLine: location.line)
             else { throw error }
             throw .refused(error.text, hint: advice, at: location)

@@ -1,3 +1,4 @@
+import Basics
 import ClusterSession
 import EngineClient
 import FoundationEssentials
@@ -160,8 +161,7 @@ enum RelayProgram: String, CaseIterable {
     /// Returns a command that lists a container's relay programs and checks whether the port is
     /// listening.
     static func search(_ port: Int) -> [String] {
-        let digits = String(port, radix: 16, uppercase: true)
-        let hex = String(repeating: "0", count: 4 - digits.count) + digits
+        let hex = port.hexadecimal(width: 4).uppercased()
         let script = """
             for p in socat perl python3; do command -v $p >/dev/null 2>&1 && echo $p; done
             if command -v nc >/dev/null 2>&1; then

@@ -1,3 +1,5 @@
+import PureCalls
+
 /// Evaluates the `constraints` expression of a Traefik provider.
 ///
 /// - Source: Traefik 3.7, `pkg/provider/constraints/constraints_labels.go`.
@@ -43,9 +45,9 @@ struct TraefikConstraint {
         let value = labels[try text(before: ",")] ?? ""
         let expected = try text(before: ")")
         guard isRegex else { return value == expected }
-        // A `Pattern` ignores case, and Traefik does not.
+        // A `RegularExpression` ignores case, and Traefik does not.
         guard !(value + expected).contains(where: \.isUppercase) else { throw UnknownError() }
-        return try Pattern(expected).isFound(in: value)
+        return try RegularExpression(expected).isFound(in: value)
     }
 
     private mutating func text(before end: String) throws -> String {

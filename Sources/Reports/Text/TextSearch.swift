@@ -1,11 +1,12 @@
 package import Localization
+import PureCalls
 
 /// A substring, fuzzy or regular expression search.
 package struct TextSearch: Hashable, Sendable {
     private enum Means: Hashable, Sendable {
         case substring(ByteSearch)
         case scattered(ByteSearch)
-        case pattern(Pattern)
+        case pattern(RegularExpression)
     }
 
     private let means: Means
@@ -22,7 +23,8 @@ package struct TextSearch: Hashable, Sendable {
 
     /// Creates a fuzzy search for characters in order, possibly with gaps.
     package init(scattered letters: String) {
-        means = Self.pattern(for: letters, gap: ".*") ?? .scattered(ByteSearch(letters))
+        // The first occurrence of each letter is the best one, so backtracking is useless.
+        means = Self.pattern(for: letters, gap: "(*COMMIT).*?") ?? .scattered(ByteSearch(letters))
         problem = nil
     }
 
@@ -30,19 +32,37 @@ package struct TextSearch: Hashable, Sendable {
     private static func pattern(for text: String, gap: String) -> Means? {
         guard text.contains(where: { !$0.isASCII && $0.isCased }) else { return nil }
         let literals = text.unicodeScalars.map {
-            $0.properties.isAlphabetic ? String($0) : "\\" + String($0)
+            "\\x{\(String($0.value, radix: 16))}"
         }
-        return (try? Pattern(literals.joined(separator: gap))).map(Means.pattern)
+        return (try? RegularExpression(literals.joined(separator: gap))).map(Means.pattern)
     }
 
     /// Creates a regular expression search.
     package init(pattern: String) {
-        do throws(Pattern.SyntaxError) {
-            means = pattern.isEmpty ? .substring(ByteSearch("")) : .pattern(try Pattern(pattern))
+        do {
+            means =
+                pattern.isEmpty
+                ? .substring(ByteSearch("")) : .pattern(try RegularExpression(pattern))
             problem = nil
         } catch {
             means = .substring(ByteSearch(""))
-            problem = error.message
+            problem = Self.message(for: error, in: pattern)
+        }
+    }
+
+    /// Shortens and translates the errors that appear while a pattern is being typed.
+    private static func message(
+        for error: RegularExpression.SyntaxError,
+        in pattern: String
+    ) -> LocalizedText {
+        switch error.kind {
+        case .missingBracket: return "missing closing ]"
+        case .missingParenthesis: return "missing closing )"
+        case .unmatchedParenthesis: return "unmatched )"
+        case .nothingToRepeat:
+            let symbol = pattern.utf8.prefix(error.offset + 1).last(where: "*+?{".utf8.contains)
+            return "nothing to repeat before \(Unicode.Scalar(symbol ?? UInt8(ascii: "*")))"
+        case .other: return "invalid pattern: \(error.message)"
         }
     }
 

@@ -1,4 +1,5 @@
 import Glibc
+import POSIX
 
 /// An exclusive lock on a directory, which excludes both this process and other processes.
 ///

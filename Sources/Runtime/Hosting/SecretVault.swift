@@ -1,6 +1,7 @@
 import Basics
 import Ciphers
 import FoundationEssentials
+import POSIX
 import SwarmModel
 
 /// Encrypts secret data so that it is never stored in plaintext.
@@ -36,7 +37,7 @@ struct SecretVault: Sendable {
     init(creating path: String) throws(HostingError) {
         key = AESGCM.newKey()
         do throws(SystemError) {
-            try SystemFiles.writePrivately(key, to: path)
+            try AtomicFile(for: path, isOnlyWriter: true).commit(key)
         } catch {
             throw .storage(path: path, reason: error.reason)
         }

@@ -1,5 +1,6 @@
 import FoundationEssentials
 import Glibc
+import POSIX
 
 /// The state directory of one cluster, which contains its journal, the key for its secrets, and a
 /// lock.

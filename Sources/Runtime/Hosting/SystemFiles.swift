@@ -1,15 +1,5 @@
 import Glibc
-
-/// An error from the operating system.
-struct SystemError: Error {
-    let code: Int32
-
-    static var last: SystemError { SystemError(code: errno) }
-    static let wouldBlock = EWOULDBLOCK
-
-    /// The system's message, such as `Permission denied`.
-    var reason: String { String(cString: strerror(code)) }
-}
+import POSIX
 
 /// Throwing wrappers for the system calls that hosting needs.
 enum SystemFiles {
@@ -84,35 +74,6 @@ enum SystemFiles {
         let count = Glibc.read(file, &bytes, limit)
         guard count >= 0 else { throw .last }
         return Array(bytes.prefix(count))
-    }
-
-    /// Atomically writes a file that only its owner can read, and syncs it to disk.
-    static func writePrivately(_ bytes: [UInt8], to path: String) throws(SystemError) {
-        let draft = path + ".new"
-        unlink(draft)
-        let file = open(draft, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0o600)
-        guard file >= 0 else { throw .last }
-        // The umask may have cleared bits that the owner needs.
-        let isWritten =
-            fchmod(file, 0o600) == 0 && write(file, bytes, bytes.count) == bytes.count
-            && fsync(file) == 0
-        let failure = SystemError.last
-        close(file)
-        guard isWritten else {
-            unlink(draft)
-            throw failure
-        }
-        guard rename(draft, path) == 0 else { throw .last }
-        if let directory = parent(of: path) { syncDirectory(directory) }
-    }
-
-    /// Syncs a directory so that a rename in it survives a power failure, if the system supports
-    /// that.
-    private static func syncDirectory(_ path: String) {
-        let directory = open(path, O_RDONLY | O_CLOEXEC)
-        guard directory >= 0 else { return }
-        fsync(directory)
-        close(directory)
     }
 
     /// Returns whether the disk that holds a file is full.

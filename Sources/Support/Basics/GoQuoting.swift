@@ -10,8 +10,7 @@ package func goQuoted(_ text: String) -> String {
         case "\t": quoted += "\\t"
         default:
             if scalar.value < 0x20 || scalar.value == 0x7F {
-                let digits = String(scalar.value, radix: 16)
-                quoted += "\\x" + (digits.utf8.count < 2 ? "0" : "") + digits
+                quoted += "\\x" + scalar.value.hexadecimal(width: 2)
             } else {
                 quoted.unicodeScalars.append(scalar)
             }
@@ -35,4 +34,25 @@ package func percentEncoded(_ text: String) -> String {
         }
     }
     return String(decoding: bytes, as: UTF8.self)
+}
+
+/// Decodes percent escapes, or returns `nil` for an invalid escape or invalid UTF-8.
+package func percentDecoded(_ text: Substring, plusIsSpace: Bool = false) -> String? {
+    func digit(_ byte: UInt8?) -> Int? {
+        byte.flatMap { Character(Unicode.Scalar($0)).hexDigitValue }
+    }
+    guard plusIsSpace || text.utf8.contains(UInt8(ascii: "%")) else { return String(text) }
+    var bytes: [UInt8] = []
+    var rest = text.utf8
+    while let byte = rest.popFirst() {
+        switch byte {
+        case UInt8(ascii: "%"):
+            guard let high = digit(rest.popFirst()), let low = digit(rest.popFirst())
+            else { return nil }
+            bytes.append(UInt8(high << 4 | low))
+        case UInt8(ascii: "+") where plusIsSpace: bytes.append(0x20)
+        default: bytes.append(byte)
+        }
+    }
+    return String(validating: bytes, as: UTF8.self)
 }

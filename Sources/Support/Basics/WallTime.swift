@@ -1,8 +1,18 @@
+package import PureCalls
+
 /// Wall-clock time in nanoseconds since 1970-01-01T00:00:00Z, valid from 1678 to 2261.
 package struct WallTime: Hashable, Comparable, Codable, Sendable {
     package let nanoseconds: Int64
 
     package init(nanoseconds: Int64) { self.nanoseconds = nanoseconds }
+
+    /// The whole seconds since 1970, rounded down.
+    package var seconds: Int { Int(nanoseconds / 1_000_000_000) - (remainder < 0 ? 1 : 0) }
+    /// The nanoseconds since the last whole second.
+    package var fraction: Int { remainder < 0 ? remainder + 1_000_000_000 : remainder }
+    package var calendar: CalendarTime { CalendarTime(seconds: seconds) }
+
+    private var remainder: Int { Int(nanoseconds % 1_000_000_000) }
 
     package static func < (lhs: Self, rhs: Self) -> Bool { lhs.nanoseconds < rhs.nanoseconds }
 
@@ -23,9 +33,7 @@ extension WallTime {
 
     /// The time in UTC without trailing zeros, as Go formats it: `2026-11-23T04:10:33.582339352Z`.
     package var rfc3339: String {
-        let (seconds, fraction) = nanoseconds.flooredDivision(by: 1_000_000_000)
-        let (days, clock) = seconds.flooredDivision(by: 86_400)
-        let date = CivilDate(daysSinceEpoch: days)
+        let date = calendar
         // Writes directly into the string's buffer, because a task list has three timestamps per
         // task.
         return String(unsafeUninitializedCapacity: 32) { buffer in
@@ -33,9 +41,9 @@ extension WallTime {
             digits.put(date.year, 4)
             digits.put(date.month, 2, after: "-")
             digits.put(date.day, 2, after: "-")
-            digits.put(clock / 3_600, 2, after: "T")
-            digits.put(clock / 60 % 60, 2, after: ":")
-            digits.put(clock % 60, 2, after: ":")
+            digits.put(date.hour, 2, after: "T")
+            digits.put(date.minute, 2, after: ":")
+            digits.put(date.second, 2, after: ":")
             if fraction > 0 {
                 digits.put(fraction, 9, after: ".")
                 digits.dropZeros()
@@ -55,7 +63,7 @@ extension WallTime {
         guard let day = reader.date(), reader.takes("T", "t", " "), let time = reader.time(),
             let fraction = reader.fraction(), let offset = reader.offset(), reader.isAtEnd
         else { return nil }
-        let seconds = day * 86_400 + time - offset
+        let seconds = day + time - offset
         let (scaled, isTooFar) = seconds.multipliedReportingOverflow(by: 1_000_000_000)
         let (sum, carries) = scaled.addingReportingOverflow(fraction)
         guard !isTooFar, !carries else { return nil }
@@ -96,13 +104,14 @@ private struct TimeReader {
         return Int64(byte - UInt8(ascii: "0"))
     }
 
-    /// Days since 1970-01-01.
+    /// Seconds from 1970 to the start of the day.
     mutating func date() -> Int64? {
         guard let year = number(4), takes("-"), let month = number(2), takes("-"),
-            let day = number(2), (1...12).contains(month), (1...31).contains(day)
+            let day = number(2)
         else { return nil }
-        let date = CivilDate(year: year, month: month, day: day)
-        return CivilDate(daysSinceEpoch: date.daysSinceEpoch) == date ? date.daysSinceEpoch : nil
+        return CalendarTime.seconds(year: Int(year), month: Int(month), day: Int(day)).map {
+            Int64($0)
+        }
     }
 
     /// Seconds since midnight.
@@ -140,42 +149,6 @@ private struct TimeReader {
     }
 }
 
-/// A date in the proleptic Gregorian calendar.
-private struct CivilDate: Equatable {
-    let year: Int64
-    let month: Int64
-    let day: Int64
-
-    init(year: Int64, month: Int64, day: Int64) {
-        self.year = year
-        self.month = month
-        self.day = day
-    }
-
-    // Years start in March so that the leap day comes last. They are grouped into 400-year eras,
-    // which all have the same length.
-
-    init(daysSinceEpoch days: Int64) {
-        let (era, dayOfEra) = (days + 719_468).flooredDivision(by: 146_097)
-        let yearOfEra =
-            (dayOfEra - dayOfEra / 1_460 + dayOfEra / 36_524 - dayOfEra / 146_096) / 365
-        let dayOfYear = dayOfEra - (365 * yearOfEra + yearOfEra / 4 - yearOfEra / 100)
-        let marchMonth = (5 * dayOfYear + 2) / 153
-        day = dayOfYear - (153 * marchMonth + 2) / 5 + 1
-        month = marchMonth < 10 ? marchMonth + 3 : marchMonth - 9
-        year = yearOfEra + era * 400 + (month <= 2 ? 1 : 0)
-    }
-
-    var daysSinceEpoch: Int64 {
-        let marchYear = month <= 2 ? year - 1 : year
-        let (era, yearOfEra) = marchYear.flooredDivision(by: 400)
-        let marchMonth = month > 2 ? month - 3 : month + 9
-        let dayOfYear = (153 * marchMonth + 2) / 5 + day - 1
-        let dayOfEra = yearOfEra * 365 + yearOfEra / 4 - yearOfEra / 100 + dayOfYear
-        return era * 146_097 + dayOfEra - 719_468
-    }
-}
-
 /// Appends zero-padded numbers to a buffer.
 private struct Digits {
     let buffer: UnsafeMutableBufferPointer<UInt8>
@@ -188,12 +161,12 @@ private struct Digits {
         count += 1
     }
 
-    mutating func put(_ number: Int64, _ width: Int, after mark: Unicode.Scalar) {
+    mutating func put(_ number: Int, _ width: Int, after mark: Unicode.Scalar) {
         put(mark)
         put(number, width)
     }
 
-    mutating func put(_ number: Int64, _ width: Int) {
+    mutating func put(_ number: Int, _ width: Int) {
         var rest = number
         for offset in (0..<width).reversed() {
             buffer[count + offset] = UInt8(ascii: "0") + UInt8(rest % 10)
@@ -204,13 +177,5 @@ private struct Digits {
 
     mutating func dropZeros() {
         while buffer[count - 1] == UInt8(ascii: "0") { count -= 1 }
-    }
-}
-
-extension Int64 {
-    /// Floored division: for a positive divisor, the remainder is never negative.
-    fileprivate func flooredDivision(by divisor: Int64) -> (quotient: Int64, remainder: Int64) {
-        let (quotient, remainder) = quotientAndRemainder(dividingBy: divisor)
-        return remainder < 0 ? (quotient - 1, remainder + divisor) : (quotient, remainder)
     }
 }

@@ -89,7 +89,7 @@ enum TemplateFormat {
         case ("x", .int(let number)): return String(number, radix: 16)
         case ("X", .int(let number)): return String(number, radix: 16, uppercase: true)
         case ("x", .string(let text)):
-            return text.utf8.map { ($0 < 16 ? "0" : "") + String($0, radix: 16) }.joined()
+            return text.utf8.hexadecimal
         case ("c", .int(let number)):
             return UnicodeScalar(UInt32(clamping: number)).map { String($0) } ?? "\u{FFFD}"
         case ("t", .bool(let flag)): return "\(flag)"

@@ -219,8 +219,7 @@ extension TemplateLexer {
 
     private func badCharacter(at index: Int, _ message: String) -> TemplateError {
         let scalar = slice(index, source.count).unicodeScalars.first ?? " "
-        let digits = String(scalar.value, radix: 16, uppercase: true)
-        let padded = String(repeating: "0", count: max(0, 4 - digits.utf8.count)) + digits
+        let padded = scalar.value.hexadecimal(width: 4).uppercased()
         return .reading("\(message)U+\(padded) '\(scalar)'", line: line)
     }
 

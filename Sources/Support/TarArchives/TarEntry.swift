@@ -1,10 +1,10 @@
 /// The header of one member of a tar archive, with its extended records (POSIX pax).
 package struct TarEntry: Sendable {
-    static let blockSize = 512
+    package static let blockSize = 512
 
     enum Kind { case file, directory, hardLink, symbolicLink, special, unsupported }
 
-    private(set) var header: [UInt8]
+    package private(set) var header: [UInt8]
     /// The values that override or extend the header.
     ///
     /// Names need not be valid UTF-8.
@@ -12,11 +12,41 @@ package struct TarEntry: Sendable {
 
     init(header: [UInt8]) { self.header = header }
 
-    var type: Unicode.Scalar { Unicode.Scalar(header[156]) }
-    var mode: Int { number(100..<108) }
+    /// Creates a ustar header, and truncates the values that do not fit.
+    package init(
+        name: String,
+        type: Unicode.Scalar,
+        mode: Int = 0o644,
+        owner: (user: Int, group: Int) = (0, 0),
+        size: Int,
+        modified: Int,
+        link: String = "",
+        device: (major: Int, minor: Int) = (0, 0)
+    ) {
+        header = Array(repeating: 0, count: Self.blockSize)
+        set(0..<100, to: name)
+        set(100..<108, to: mode)
+        set(108..<116, to: owner.user)
+        set(116..<124, to: owner.group)
+        set(124..<136, to: size)
+        set(136..<148, to: max(0, modified))
+        header[156] = UInt8(ascii: type)
+        set(157..<257, to: link)
+        set(257..<265, to: "ustar\000")
+        set(329..<337, to: device.major)
+        set(337..<345, to: device.minor)
+        // The IDs of simulated images depend on this form of the checksum.
+        set(148..<155, to: checksum)
+        set(154..<156, to: "  ")
+    }
+
+    package var type: Unicode.Scalar { Unicode.Scalar(header[156]) }
+    package var mode: Int { number(100..<108) }
+    package var owner: (user: Int, group: Int) { (number(108..<116), number(116..<124)) }
+    package var device: (major: Int, minor: Int) { (number(329..<337), number(337..<345)) }
 
     /// Seconds since 1970.
-    var modified: Int { number(136..<148) }
+    package var modified: Int { number(136..<148) }
 
     var kind: Kind {
         if records.keys.contains(where: { $0.hasPrefix("GNU.sparse") }) { return .unsupported }
@@ -30,19 +60,19 @@ package struct TarEntry: Sendable {
         }
     }
 
-    var name: [UInt8] {
+    package var name: [UInt8] {
         if let path = records["path"] { return path }
         // GNU's format uses the prefix field for other values.
         let prefix = header[257..<263].elementsEqual("ustar\0".utf8) ? text(345..<500) : []
         return prefix.isEmpty ? text(0..<100) : prefix + "/".utf8 + text(0..<100)
     }
 
-    var link: [UInt8] { records["linkpath"] ?? text(157..<257) }
+    package var link: [UInt8] { records["linkpath"] ?? text(157..<257) }
 
     /// The length of the contents.
     ///
     /// Like Go's archive/tar, this ignores the size of a link or a directory.
-    var size: Int {
+    package var size: Int {
         if ("1"..."6").contains(type) { return 0 }
         let extended = records["size"].flatMap { UInt64(String(decoding: $0, as: UTF8.self)) }
         return extended.map { Int(min($0, 1 << 60)) } ?? number(124..<136)
@@ -84,24 +114,24 @@ package struct TarEntry: Sendable {
         entry.set(148..<156, to: checksum)
         if records.isEmpty { return entry.header }
 
-        var text: [UInt8] = []
-        for (key, value) in records.sorted(by: { $0.key < $1.key }) {
-            let line = Array(" \(key)=".utf8) + value + "\n".utf8
-            // The length counts its own digits.
-            let digits = String(line.count + String(line.count).count).count
-            text += String(line.count + digits).utf8 + line
-        }
-        var extended = TarEntry(header: Self.padded(Array("PaxHeader".utf8)))
-        extended.header[156] = UInt8(ascii: "x")
-        extended.header.replaceSubrange(257..<265, with: "ustar\000".utf8)
-        for field in [100..<108, 108..<116, 116..<124, 136..<148] { extended.set(field, to: 0) }
-        extended.set(124..<136, to: text.count)
-        return extended.encoded + Self.padded(text) + entry.header
+        let text = records.sorted { $0.key < $1.key }.flatMap { Self.record($0.key, $0.value) }
+        let extended = TarEntry(name: "PaxHeader", type: "x", size: text.count, modified: 0)
+        return extended.header + Self.padded(text) + entry.header
     }
 
-    static func paddedSize(_ size: Int) -> Int { (size + blockSize - 1) / blockSize * blockSize }
+    /// Returns one line of an extended header.
+    package static func record(_ key: String, _ value: [UInt8]) -> [UInt8] {
+        let line = Array(" \(key)=".utf8) + value + "\n".utf8
+        // The length counts its own digits.
+        let digits = String(line.count + String(line.count).count).count
+        return String(line.count + digits).utf8 + line
+    }
 
-    static func padded(_ bytes: [UInt8]) -> [UInt8] {
+    package static func paddedSize(_ size: Int) -> Int {
+        (size + blockSize - 1) / blockSize * blockSize
+    }
+
+    package static func padded(_ bytes: [UInt8]) -> [UInt8] {
         bytes + repeatElement(0, count: paddedSize(bytes.count) - bytes.count)
     }
 
@@ -121,10 +151,14 @@ package struct TarEntry: Sendable {
     }
 
     private mutating func set(_ field: Range<Int>, to number: Int) {
-        let digits = Array(String(number, radix: 8).utf8) + [0]
-        header.replaceSubrange(
+        let digits = String(number, radix: 8).prefix(field.count - 1)
+        set(
             field,
-            with: repeatElement(0x30, count: field.count - digits.count) + digits
+            to: String(repeating: "0", count: field.count - 1 - digits.count) + digits + "\0"
         )
+    }
+
+    private mutating func set(_ field: Range<Int>, to text: String) {
+        for (index, byte) in zip(field, text.utf8) { header[index] = byte }
     }
 }

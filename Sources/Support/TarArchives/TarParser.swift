@@ -1,6 +1,6 @@
 /// Splits a tar stream into its members, in constant memory.
-struct TarParser {
-    enum Piece {
+package struct TarParser {
+    package enum Piece {
         case entry(TarEntry)
         /// A part of the last entry's contents, including their padding.
         case contents(ArraySlice<UInt8>)
@@ -12,9 +12,9 @@ struct TarParser {
     private static let maximumExtension = 1 << 20
 
     /// Whether the marker at the end of the archive has arrived.
-    private(set) var isComplete = false
+    package private(set) var isComplete = false
     /// Whether a header or an extended record was invalid.
-    private(set) var isDamaged = false
+    package private(set) var isDamaged = false
 
     private var buffer: [UInt8] = []
     /// The extended header whose contents the buffer collects.
@@ -22,7 +22,9 @@ struct TarParser {
     private var records: [String: [UInt8]] = [:]
     private var remaining = 0
 
-    mutating func parse(_ bytes: [UInt8]) -> [Piece] {
+    package init() {}
+
+    package mutating func parse(_ bytes: [UInt8]) -> [Piece] {
         var pieces: [Piece] = []
         var rest = bytes[...]
         while !rest.isEmpty, !isComplete {

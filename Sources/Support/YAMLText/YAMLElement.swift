@@ -46,6 +46,7 @@ package struct YAMLLocation: Hashable, Sendable {
 package struct YAMLError: Error, Hashable, Sendable, CustomStringConvertible {
     package enum Kind: Hashable, Sendable {
         case syntax
+        case encoding
         case duplicateKey(String)
         /// The document exceeds a limit on its depth or size.
         case limit

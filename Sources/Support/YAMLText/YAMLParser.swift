@@ -7,29 +7,35 @@ extension YAMLElement {
     /// Parses the first document of a text, or returns `nil` if there is no document.
     ///
     /// - Parameters:
-    ///   - text: The YAML text.
+    ///   - bytes: The YAML text in UTF-8, or in UTF-16 with a byte order mark.
     ///   - depth: The maximum nesting depth.
+    ///   - allowsVersion12: Whether a `%YAML 1.2` directive is valid.
     /// - Returns: The document, with aliases unresolved and duplicate keys preserved.
     /// - Throws: ``YAMLError``
     package static func document(
-        in text: String,
-        depth: Int
+        in bytes: some Sequence<UInt8>,
+        depth: Int,
+        allowsVersion12: Bool = true
     ) throws(YAMLError) -> YAMLElement? {
-        try parse(text, YAMLParser.Options(depth: depth, isForSettings: false))
+        let options = YAMLParser.Options(
+            depth: depth,
+            isForSettings: false,
+            allowsVersion12: allowsVersion12
+        )
+        return try parse(Array(bytes), options)
     }
 
     /// Parses a text with a single document, or returns `nil` if there is no document.
     ///
     /// Aliases are resolved, and duplicate keys are rejected.
-    package static func settings(in text: String) throws(YAMLError) -> YAMLElement? {
-        try parse(text, YAMLParser.Options(depth: settingsDepth, isForSettings: true))
+    package static func settings(in bytes: some Sequence<UInt8>) throws(YAMLError) -> YAMLElement? {
+        try parse(Array(bytes), YAMLParser.Options(depth: settingsDepth, isForSettings: true))
     }
 
     private static func parse(
-        _ text: String,
+        _ bytes: [UInt8],
         _ options: YAMLParser.Options
     ) throws(YAMLError) -> YAMLElement? {
-        let bytes = Array(text.utf8)
         let result = bytes.withUnsafeBufferPointer { bytes in
             Result { () throws(YAMLError) in
                 let parser = YAMLParser(bytes, options)
@@ -37,7 +43,7 @@ extension YAMLElement {
                 return try parser.document()
             }
         }
-        return try result.mapError { $0.namingWhitespace(in: text) }.get()
+        return try result.mapError { $0.namingWhitespace(in: bytes) }.get()
     }
 }
 
@@ -46,6 +52,7 @@ private final class YAMLParser {
     struct Options {
         let depth: Int
         let isForSettings: Bool
+        var allowsVersion12 = true
     }
 
     private var parser = yaml_parser_t()
@@ -76,7 +83,6 @@ private final class YAMLParser {
         self.options = options
         // Initialization fails only if memory is exhausted.
         precondition(yaml_parser_initialize(&parser) == 1)
-        yaml_parser_set_encoding(&parser, YAML_UTF8_ENCODING)
         yaml_parser_set_input_string(&parser, bytes.baseAddress, bytes.count)
     }
 
@@ -126,6 +132,10 @@ private final class YAMLParser {
         case YAML_MAPPING_START_EVENT:
             let start = raw.data.mapping_start
             (event.tag, event.anchor) = (Self.text(start.tag) ?? "", Self.text(start.anchor))
+        case YAML_DOCUMENT_START_EVENT where !options.allowsVersion12:
+            if raw.data.document_start.version_directive?.pointee.minor == 2 {
+                throw failure("found incompatible YAML document", at: event.location)
+            }
         case YAML_ALIAS_EVENT: event.anchor = Self.text(raw.data.alias.anchor)
         default: break
         }
@@ -230,7 +240,14 @@ private final class YAMLParser {
         let problem = parser.problem.map { String(cString: $0) } ?? "out of memory"
         if parser.error == YAML_READER_ERROR {
             let line = bytes.prefix(parser.problem_offset).count { $0 == UInt8(ascii: "\n") } + 1
-            return failure(problem, at: YAMLLocation(line: line, column: 1))
+            let location = YAMLLocation(line: line, column: 1)
+            if problem.hasPrefix("control characters") { return failure(problem, at: location) }
+            let encoding = parser.encoding == YAML_UTF8_ENCODING ? "UTF-8" : "UTF-16"
+            return YAMLError(
+                kind: .encoding,
+                problem: "the file is not valid \(encoding)",
+                location: location
+            )
         }
         var error = failure(problem, at: Self.location(parser.problem_mark))
         if let context = parser.context {

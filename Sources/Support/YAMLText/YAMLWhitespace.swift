@@ -12,7 +12,7 @@ package enum YAMLWhitespace {
     ///
     /// Such a character changes the structure of the document, so the error is often on another
     /// line. It is valid inside a value, so call this function only for a text that has an error.
-    package static func advice(for text: String, errorLine: Int) -> String? {
+    package static func advice(for text: [UInt8], errorLine: Int) -> String? {
         for (number, line) in zip(1..., lines(of: text)) {
             // Only the indentation, the key and the separator after it affect the structure.
             let key = line.prefix { !":#\"'".unicodeScalars.contains($0) }
@@ -27,7 +27,7 @@ package enum YAMLWhitespace {
     }
 
     /// Returns advice if the parser stopped at a tab, or on a line that is indented with one.
-    static func tabAdvice(for text: String, at location: YAMLLocation) -> String? {
+    static func tabAdvice(for text: [UInt8], at location: YAMLLocation) -> String? {
         guard let line = lines(of: text).dropFirst(location.line - 1).first,
             line.dropFirst(location.column - 1).first == "\t"
                 || line.prefix(while: { $0 == " " || $0 == "\t" }).contains("\t")
@@ -35,14 +35,15 @@ package enum YAMLWhitespace {
         return "line \(location.line) contains a tab (U+0009): replace it with spaces"
     }
 
-    private static func lines(of text: String) -> [Substring.UnicodeScalarView] {
-        text.unicodeScalars.split(separator: "\n", omittingEmptySubsequences: false)
+    private static func lines(of text: [UInt8]) -> [Substring.UnicodeScalarView] {
+        let scalars = String(validating: text, as: UTF8.self)?.unicodeScalars
+        return scalars?.split(separator: "\n", omittingEmptySubsequences: false) ?? []
     }
 }
 
 extension YAMLError {
     /// Adds the name and line of an invisible character to a syntax error.
-    func namingWhitespace(in text: String) -> YAMLError {
+    func namingWhitespace(in text: [UInt8]) -> YAMLError {
         guard kind == .syntax,
             let advice = YAMLWhitespace.tabAdvice(for: text, at: location)
                 ?? YAMLWhitespace.advice(for: text, errorLine: location.line)

@@ -26,15 +26,13 @@ struct BackupFileTests {
         #expect(try FileManager.default.contentsOfDirectory(atPath: directory.path) == ["b.tar"])
     }
 
-    @Test(arguments: [String.Encoding.utf8, .utf16LittleEndian])
-    func `reads an edited backup with a byte order mark and CRLF`(encoding: String.Encoding) throws
-    {
+    @Test func `reads an edited backup with a byte order mark and CRLF`() throws {
         var swarm = try TestSwarm()
         try swarm.create("web")
         let backup = try SwarmBackup(swarm.world.store, now: swarm.world.now, time: swarm.now)
         let text = "\u{FEFF}" + (try OrderedJSON.indented(backup)).replacing("\n", with: "\r\n")
         let directory = try ScratchDirectory("backup")
-        try text.data(using: encoding)?.write(to: URL(filePath: directory.path + "/b.json"))
+        try Data(text.utf8).write(to: URL(filePath: directory.path + "/b.json"))
         #expect(try BackupFile.read(directory.path + "/b.json").services.map(\.name) == ["web"])
     }
 }

@@ -18,7 +18,8 @@ extension EndToEndTests {
             let libraries = text.matches(of: /(\w+) \d+\.\d+/).map(\.1)
             #expect(
                 libraries == [
-                    "skep", "glibc", "OpenSSL", "SQLite", "libyaml", "zlib", "zstd", "ncurses",
+                    "skep", "glibc", "OpenSSL", "SQLite", "libyaml", "zlib", "zstd", "PCRE2",
+                    "ncurses",
                 ]
             )
         }

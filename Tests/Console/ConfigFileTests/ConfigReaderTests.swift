@@ -9,11 +9,30 @@ import Testing
 struct ConfigReaderTests {
     private func read(_ text: String) -> (UserConfiguration, [String]) {
         let (configuration, problems) = ConfigReader.read(
-            text,
+            bytes: Array(text.utf8),
             file: "config.yml",
             themes: ["dark", "nord", "light"]
         )
         return (configuration, problems.map(\.description))
+    }
+
+    @Test(arguments: ["theme: nord\r\n", "theme: nord\r\nread-only: ture\r\n"])
+    func `reads a byte order mark and UTF-16 like a clean file`(text: String) {
+        let (clean, problems) = read(text.replacing("\r\n", with: "\n"))
+        let marked = "\u{FEFF}" + text
+        for bytes in [
+            Array(marked.utf8), marked.utf16.flatMap { [UInt8($0 >> 8), UInt8($0 & 255)] },
+        ] {
+            let result = ConfigReader.read(bytes: bytes, file: "config.yml")
+            #expect(result.configuration.defaults == clean.defaults)
+            #expect(result.problems.map(\.description) == problems)
+        }
+    }
+
+    @Test func `names a no-break space, and stays read-only`() {
+        let (configuration, problems) = read("read-only:\u{A0}true")
+        #expect(problems.contains { $0.contains("line 1 contains a no-break space") })
+        #expect(configuration.settings(for: "prod").isReadOnly == true)
     }
 
     @Test func `manager-only applies by context, and also with an invalid value`() {

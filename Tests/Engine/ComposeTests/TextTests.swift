@@ -37,7 +37,7 @@ import Testing
             ([0xFE, 0xFF, 0xD8, 0x00, 0x00, 0x61], "a.yml:1: the file is not valid UTF-16"),
             (
                 [0xFF, 0xFE, 0, 0, 0x61, 0, 0, 0],
-                "a.yml:1: the file is encoded in UTF-32; only UTF-8 and UTF-16 are supported"
+                "a.yml:1:1: yaml: control characters are not allowed"
             ),
         ]
         for (bytes, expected) in cases {

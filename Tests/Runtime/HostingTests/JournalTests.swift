@@ -1,4 +1,5 @@
 import Basics
+import POSIX
 import SwarmModel
 import SwarmStore
 import Testing

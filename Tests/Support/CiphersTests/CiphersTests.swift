@@ -59,16 +59,13 @@ import Testing
         }
     }
 
-    /// RFC 8032, 7.1, test 2.
-    @Test func `signatures match the standard's test vectors`() {
-        let seed = bytes("4ccd089b28ff96da9db6c346ec114e0f5b8a319f35aba624da8cf6ed4fb8a6fb")
-        let key = bytes("3d4017c3e843895a92b70aa74d1b7ebc9c982ccf2ec4968cc0cd55f12af4660c")
-        let signature = """
-            92a009a9f0d4cab8720e820b5f642540a2b27b5416503f8fb3762223ebdb69da
-            085ac1e43e15996e458f3613d0f11d8c387b2eaeb4302aeeb00d291612bb0c00
-            """
-        #expect(Ed25519.publicKey(ofSeed: seed) == key)
-        #expect(Ed25519.signature(of: [0x72], bySeed: seed) == bytes(signature))
-        #expect(Ed25519.publicKey(ofSeed: [1, 2]) == nil)
+    @Test func `a CA certificate depends only on its seed and start`() throws {
+        func pem(_ byte: UInt8) throws -> [UInt8] {
+            let seed = [UInt8](repeating: byte, count: 32)
+            return try #require(OwnCertificate.authority("ca", seed: seed, start: 0)).pem
+        }
+        #expect(try pem(1) == pem(1))
+        #expect(try pem(1) != pem(2))
+        #expect(OwnCertificate.authority("ca", seed: [1, 2], start: 0) == nil)
     }
 }

@@ -5,7 +5,7 @@ import Testing
 @Suite struct YAMLTextTests {
     @Test func `parses a document exactly as written`() throws {
         let text = "# first\n&x a: [1, '2', *x]\na: |\n  b\n---\nsecond: 1\n"
-        let root = try #require(try YAMLElement.document(in: text, depth: 10))
+        let root = try #require(try YAMLElement.document(in: text.utf8, depth: 10))
         let members = try #require(root.members)
         #expect(members.map(\.key.text) == ["a", "a"])
         #expect(
@@ -20,11 +20,11 @@ import Testing
             return
         }
         #expect(members[1].value.text == "b\n")
-        #expect(try YAMLElement.document(in: "# nothing", depth: 10) == nil)
+        #expect(try YAMLElement.document(in: "# nothing".utf8, depth: 10) == nil)
     }
 
     @Test func `resolves aliases in settings`() throws {
-        let root = try #require(try YAMLElement.settings(in: "a: &x [1]\nb: *x\nc: ~"))
+        let root = try #require(try YAMLElement.settings(in: "a: &x [1]\nb: *x\nc: ~".utf8))
         let members = try #require(root.members)
         #expect(members[1].value.items?.map(\.text) == ["1"])
         #expect(members[2].value.isNull)
@@ -40,7 +40,7 @@ import Testing
     ])
     func `errors include their line and column`(text: String, message: String) {
         #expect {
-            _ = try YAMLElement.settings(in: text)
+            _ = try YAMLElement.settings(in: text.utf8)
         } throws: {
             "\($0)" == message
         }

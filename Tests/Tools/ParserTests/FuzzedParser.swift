@@ -3,6 +3,7 @@ import Basics
 import ClusterSession
 import GoTemplate
 @testable import Lessons
+import PureCalls
 import SwarmModel
 import SwarmStore
 
@@ -40,7 +41,7 @@ enum FuzzedParser: String, CaseIterable {
         case .json: return Self.readJSON(bytes)
         case .lesson:
             _ = ConfigReader.read(bytes: bytes, file: "config.yml")
-            return LessonFile.read(text, file: "a.yml") { _ in "" }.problems.isEmpty
+            return LessonFile.read(text.utf8, file: "a.yml") { _ in "" }.problems.isEmpty
         case .theme:
             let theme = try? ThemeLibrary().theme(text: text, file: "a.toml")
             return theme.map { ThemeCheck.problems(of: $0, file: "a.toml") } != nil
@@ -180,7 +181,7 @@ enum FuzzedParser: String, CaseIterable {
                 .isFound(in: Array(subject.utf8), stepLimit: 100_000)
         }
         _ = LogFilter(pattern)
-        return (try? Pattern(pattern))?.isFound(in: subject) != nil
+        return (try? RegularExpression(pattern))?.isFound(in: subject) != nil
     }
 
     /// Decodes terminal input.

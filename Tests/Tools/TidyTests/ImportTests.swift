@@ -16,9 +16,10 @@ import Testing
         "Scheduling", "Allocation", "Orchestration", "Agents", "Overlay", "RaftCore",
     ]
 
-    /// The modules from outside the package that a pure target may import.
+    /// The libraries, and the wrappers of libraries, that a pure target may import.
     private static let pureLibraries: Set<String> = [
-        "Decompression", "HashTreeCollections", "HeapModule", "Synchronization",
+        "Decompression", "HashTreeCollections", "HeapModule", "PureCalls", "Synchronization",
+        "TarArchives",
     ]
 
     /// Returns the imported modules of a target, each with the file that imports it.
@@ -69,7 +70,10 @@ import Testing
         }
     }
 
-    @Test(arguments: [("CNcurses", ["Curses"]), ("CSQLite", ["Hosting"]), ("CYAML", ["YAMLText"])])
+    @Test(arguments: [
+        ("CNcurses", ["Curses"]), ("CPCRE2", ["PureCalls"]), ("CSQLite", ["Hosting"]),
+        ("CYAML", ["YAMLText"]),
+    ])
     func `a C library is used only through its wrapper`(library: String, users: [String]) throws {
         let found = try TidyTests.targets().filter { target in
             try Self.imports(of: target).contains { $0.module == library }

@@ -47,7 +47,7 @@ private struct Pupil {
             start: {nodes: 1}
             steps: [{name: s, text: t, goal: [\(yaml)], explanation: e, solution: {docker: [], keys: []}}]
             """
-        let (lesson, problems) = LessonFile.read(text, file: "x.yml") {
+        let (lesson, problems) = LessonFile.read(text.utf8, file: "x.yml") {
             path throws(UnreadableLessonFile) in
             throw UnreadableLessonFile(reason: path)
         }

@@ -22,7 +22,7 @@ import Testing
         _ text: String,
         file: String = "own.yml"
     ) -> (lesson: Lesson, problems: [String]) {
-        let (lesson, problems) = LessonFile.read(text, file: file) {
+        let (lesson, problems) = LessonFile.read(text.utf8, file: file) {
             path throws(UnreadableLessonFile) in
             throw UnreadableLessonFile(reason: "there is no \(path)")
         }
@@ -31,7 +31,7 @@ import Testing
 
     @Test func `a step needs only a text and a goal`() {
         let text = "steps:\n  - {text: Create web., goal: {service: web}}\n"
-        let (lesson, problems) = LessonFile.read(text, file: "mini.yml") { _ in "" }
+        let (lesson, problems) = LessonFile.read(text.utf8, file: "mini.yml") { _ in "" }
         #expect(problems.isEmpty)
         #expect(lesson.title.text(in: "ko") == "mini" && lesson.start.nodes.count == 3)
         #expect(lesson.steps.map(\.name) == ["step-1"])

@@ -21,7 +21,7 @@ import Testing
     {
         var earlier: [Lesson] = []
         for (file, text) in try Self.lessons() {
-            let (lesson, problems) = LessonFile.read(text, file: file) {
+            let (lesson, problems) = LessonFile.read(text.utf8, file: file) {
                 path throws(UnreadableLessonFile) in
                 let other = Self.root.appending(path: "lessons/\(path)")
                 guard let text = try? String(contentsOf: other, encoding: .utf8) else {
@@ -41,7 +41,7 @@ import Testing
     }
 
     private static func parsed() throws -> [Lesson] {
-        try lessons().map { LessonFile.read($0.text, file: $0.file) { _ in "" }.0 }
+        try lessons().map { LessonFile.read($0.text.utf8, file: $0.file) { _ in "" }.0 }
     }
 
     /// A generated description would show the condition itself, and so the answer.

@@ -65,13 +65,6 @@ void cn_use_mouse(bool enabled);
 void cn_use_title(const char *text);
 /* Writes a control string directly, bypassing ncurses. */
 void cn_transmit(const char *text);
-/* Writes a frame that was rendered without ncurses. */
-void cn_transmit_bytes(const uint8_t *bytes, size_t count);
-
-/* Whether the terminal is known to support xterm's control sequences. */
-bool cn_reads_as_xterm(void);
-/* Whether erasing fills cells with the current background color. */
-bool cn_erases_in_color(void);
 
 int cn_columns(void);
 int cn_rows(void);

@@ -37,7 +37,7 @@ package enum ImageCatalogFile {
         _ text: String,
         file: String
     ) throws(ImageCatalogError) -> YAMLElement? {
-        do throws(YAMLError) { return try YAMLElement.settings(in: text) } catch {
+        do throws(YAMLError) { return try YAMLElement.settings(in: text.utf8) } catch {
             throw ImageCatalogError(
                 file: file,
                 line: error.location.line,

@@ -91,8 +91,7 @@ struct LogTemplateValues {
         case .hexadecimal(let digits):
             var text = ""
             while text.utf8.count < digits {
-                let word = String(random.next(), radix: 16)
-                text += String(repeating: "0", count: 16 - word.utf8.count) + word
+                text += random.next().hexadecimal(width: 16)
             }
             return String(text.prefix(digits))
         default: return ""

@@ -6,7 +6,7 @@ extension ShellProcess {
 
     mutating func begin() {
         // Seed with the hostname so that each container gets different random numbers.
-        random = setting.hostname.utf8.reduce(random) { ($0 ^ UInt64($1)) &* 0x100_0000_01B3 }
+        random = FNV.hash(setting.hostname.utf8, seed: random)
         let person =
             files.person(setting.user)
             ?? FileTree.Person(actor: .root, name: setting.user, home: "/")

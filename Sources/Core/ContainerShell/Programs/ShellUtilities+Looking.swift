@@ -150,7 +150,7 @@ extension ShellUtilities {
         var size = "\(entry.size)"
         if options.has("h") { size = Self.human(entry.size) }
         if case .device(let major, let minor) = entry.kind { size = "\(major), \(minor)" }
-        let time = CivilTime(entry.modified).brief(at: now)
+        let time = entry.modified.brief(at: now)
         return "\(FileMode.shown(entry)) \(Self.padded(entry.isDirectory ? 2 : 1, 4)) "
             + "\(Self.filled(user ?? "\(entry.user)", 8)) \(Self.filled(group ?? "\(entry.group)", 8)) "
             + "\(Self.padded(size, 9)) \(time) "
@@ -227,7 +227,7 @@ extension ShellUtilities {
         _ path: String,
         _ letter: Character
     ) -> String {
-        let time = CivilTime(entry.modified).formatted("%Y-%m-%d %H:%M:%S.%N +0000")
+        let time = entry.modified.formatted("%Y-%m-%d %H:%M:%S.%N +0000")
         switch letter {
         case "n": return name
         case "N":
@@ -250,7 +250,7 @@ extension ShellUtilities {
         case "G": return files.name(ofGroup: entry.group) ?? "UNKNOWN"
         case "i": return "\(Self.number(of: path))"
         case "h": return "1"
-        case "X", "Y", "Z": return "\(CivilTime(entry.modified).epoch)"
+        case "X", "Y", "Z": return "\(entry.modified.seconds)"
         case "x", "y", "z": return time
         default: return "?"
         }

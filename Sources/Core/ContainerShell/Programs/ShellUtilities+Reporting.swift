@@ -41,7 +41,7 @@ extension ShellUtilities {
         case .uname: try uname(arguments)
         case .uptime:
             write(
-                " \(CivilTime(now).formatted("%H:%M:%S")) up 1 min,  load average: 0.00, 0.00, 0.00\n"
+                " \(now.formatted("%H:%M:%S")) up 1 min,  load average: 0.00, 0.00, 0.00\n"
             )
         case .which:
             let path = environment.first { $0.name == "PATH" }?.value ?? ShellProgram.path
@@ -99,7 +99,7 @@ extension ShellUtilities {
             }
             format = String(desired.dropFirst())
         }
-        write(CivilTime(time).formatted(format) + "\n")
+        write(time.formatted(format) + "\n")
     }
 
     private mutating func id(_ arguments: [String]) {

@@ -1,7 +1,7 @@
 /// A regular expression, basic or extended, matched against bytes.
 ///
 /// The matcher backtracks, but has a step limit so that a pathological pattern cannot hang it.
-/// It has POSIX syntax, captures and backreferences, which the console's linear-time `Pattern` lacks.
+/// It has POSIX syntax, captures and backreferences, which the console's `RegularExpression` lacks.
 package struct TextPattern: Codable, Hashable, Sendable {
     struct Match {
         var range: Range<Int>

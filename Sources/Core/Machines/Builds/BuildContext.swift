@@ -1,5 +1,6 @@
 package import Basics
 package import ContainerShell
+import PureCalls
 package import SwarmModel
 
 /// The files that a client sends with a Dockerfile.
@@ -106,7 +107,7 @@ package struct BuildContext: Sendable {
             var sum: UInt64 = 17
             for source in sources {
                 for path in try BuildContext.found(source, in: files) {
-                    let content = StableDigits.sum(of: files.archiveWithoutTimes(of: path))
+                    let content = FNV.hash(files.archiveWithoutTimes(of: path))
                     sum = sum &* 31 &+ content
                 }
             }

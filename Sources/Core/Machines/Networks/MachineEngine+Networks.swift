@@ -433,9 +433,6 @@ package enum HardwareAddress {
     package static func text(of address: String) -> String {
         let numbers = address.prefix { $0 != "/" }.split(separator: ".").compactMap { UInt8($0) }
         guard numbers.count == 4 else { return "" }
-        return ([0x02, 0x42] + numbers).map { byte in
-            let digits = String(byte, radix: 16)
-            return byte < 16 ? "0" + digits : digits
-        }.joined(separator: ":")
+        return ([0x02, 0x42] + numbers).map { $0.hexadecimal(width: 2) }.joined(separator: ":")
     }
 }

@@ -1,3 +1,5 @@
+import Basics
+
 /// A JSON error, worded like the errors of Go's decoder that clients expect.
 package struct JSONError: Error, Hashable, Sendable, CustomStringConvertible {
     package let description: String
@@ -224,9 +226,7 @@ package struct JSONParser {
         case 0x0A: shown = #"'\n'"#
         case 0x0D: shown = #"'\r'"#
         case 0x09: shown = #"'\t'"#
-        default:
-            let digits = String(byte, radix: 16)
-            shown = #"'\x"# + (digits.utf8.count == 1 ? "0" : "") + digits + "'"
+        default: shown = #"'\x"# + byte.hexadecimal(width: 2) + "'"
         }
         return JSONError("invalid character \(shown) \(location)")
     }

@@ -40,10 +40,7 @@ package struct ContainerID: Hashable, Comparable, Sendable, LosslessStringConver
     private var words: [UInt64] { [first, second, third, fourth] }
 
     package var description: String {
-        words.map { word in
-            let digits = String(word, radix: 16)
-            return String(repeating: "0", count: 16 - digits.count) + digits
-        }.joined()
+        words.map { $0.hexadecimal(width: 16) }.joined()
     }
 
     /// The first twelve digits, as shown in lists.

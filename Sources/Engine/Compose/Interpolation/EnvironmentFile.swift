@@ -13,12 +13,6 @@ enum EnvironmentFile {
         _ file: SourceFile,
         outside: [String: String]
     ) throws(ComposeError) -> [(name: String, value: String)] {
-        if file.bytes.starts(with: [0xFF, 0xFE]) || file.bytes.starts(with: [0xFE, 0xFF]) {
-            throw .encoding(
-                TextFile.EncodingError(encoding: .utf8),
-                at: FileLocation(file: file.path, line: 1)
-            )
-        }
         var entries: [(name: String, value: String)] = []
         for (number, line) in try lines(of: file) {
             guard line.utf8.count < lineMaximum else {

@@ -1,3 +1,4 @@
+import Basics
 import SwarmModel
 
 /// Writes a tree as YAML, with sorted keys, indented lists, and quotes only where needed.
@@ -89,10 +90,8 @@ enum YAMLWriter {
         default: break
         }
         guard needsEscape(scalar) else { return String(scalar) }
-        let digits = String(scalar.value, radix: 16, uppercase: true)
         let width = scalar.value > 0xFFFF ? 8 : 4
-        let zeros = String(repeating: "0", count: width - digits.count)
-        return (width == 8 ? "\\U" : "\\u") + zeros + digits
+        return (width == 8 ? "\\U" : "\\u") + scalar.value.hexadecimal(width: width).uppercased()
     }
 
     private static func needsEscape(_ scalar: Unicode.Scalar) -> Bool {

@@ -15,15 +15,18 @@ struct YAMLReader {
     ///
     /// Returns `nil` if the file has only comments.
     static func read(
-        _ text: String,
+        _ bytes: [UInt8],
         file: String,
         rules: StackRules
     ) throws(ComposeError) -> YAMLNode? {
-        if rules == .stack { try checkVersion(of: text, file: file) }
         var reader = YAMLReader(file: file, rules: rules)
         let root: YAMLElement?
         do throws(YAMLError) {
-            root = try YAMLElement.document(in: text, depth: maximumDepth)
+            root = try YAMLElement.document(
+                in: bytes,
+                depth: maximumDepth,
+                allowsVersion12: rules != .stack
+            )
         } catch {
             throw reader.error(error)
         }
@@ -39,28 +42,14 @@ struct YAMLReader {
     private func error(_ failure: YAMLError) -> ComposeError {
         let location = location(of: failure.location)
         if failure.kind == .limit { return .limit(failure.problem, at: location) }
+        if failure.kind == .encoding {
+            return .encoding(failure.problem, at: FileLocation(file: file, line: location.line))
+        }
         let lead = failure.context.map { "\($0) that starts on line \(failure.contextLine ?? 1)" }
         return .syntax(
             [failure.problem, lead].compactMap(\.self).joined(separator: " "),
             at: location
         )
-    }
-
-    /// Rejects a file that declares a YAML version other than 1.1, as Docker's parser does.
-    private static func checkVersion(of text: String, file: String) throws(ComposeError) {
-        for (index, line) in text.split(
-            omittingEmptySubsequences: false,
-            whereSeparator: \.isNewline
-        )
-        .enumerated() {
-            if line.hasPrefix("%YAML "), line.split(separator: " ").dropFirst().first != "1.1" {
-                throw .syntax(
-                    "found incompatible YAML document",
-                    at: FileLocation(file: file, line: index + 1)
-                )
-            }
-            guard line.isEmpty || "#%".contains(line.first ?? " ") else { return }
-        }
     }
 
     // MARK: - Nodes

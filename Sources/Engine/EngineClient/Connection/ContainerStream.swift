@@ -72,13 +72,14 @@ extension EngineConnection {
             var frames = ExecFrames()
             var pieces = responses.makeAsyncIterator()
             // Bytes sent before the engine responds are lost (moby: httputils.HijackConnection).
-            while !frames.hasBegun {
+            while !frames.response.hasBegun {
                 guard let piece = try await pieces.next() else {
                     let failure = NIODeadline.now() < deadline ? HTTPError.closed : .silent
-                    throw EngineError(
-                        status: 0,
-                        message: "engine connection failed: \(self.text(for: failure))"
-                    )
+                    throw frames.response.rejection
+                        ?? EngineError(
+                            status: 0,
+                            message: "engine connection failed: \(self.text(for: failure))"
+                        )
                 }
                 try frames.take(piece)
             }
@@ -156,7 +157,9 @@ extension EngineConnection {
                     for bytes in frames.output() { output += bytes.readableBytesView }
                     if output.count > Self.longestOutput { break }
                 }
-                guard frames.hasBegun else { throw HTTPError.silent }
+                guard frames.response.hasBegun else {
+                    throw frames.response.rejection ?? HTTPError.silent
+                }
                 return String(decoding: output, as: UTF8.self)
             }
         } catch let error as EngineError {
@@ -193,11 +196,17 @@ extension EngineConnection {
 
 extension EngineTransport {
     /// Connects and returns the raw byte channel.
-    func openBytes() async throws -> ByteChannel {
-        let taken = Mutex<ByteChannel?>(nil)
+    func openBytes() async throws -> ByteChannel { try await open { _ in } }
+
+    /// Connects, and lets `prepare` add the handlers that convert bytes to messages.
+    func open<Inbound, Outbound>(
+        _ prepare: @escaping @Sendable (any Channel) throws -> Void
+    ) async throws -> NIOAsyncChannel<Inbound, Outbound> {
+        let taken = Mutex<NIOAsyncChannel<Inbound, Outbound>?>(nil)
         _ = try await connect { channel in
             try channel.syncOptions?.setOption(ChannelOptions.allowRemoteHalfClosure, value: true)
-            let own = try ByteChannel(
+            try prepare(channel)
+            let own = try NIOAsyncChannel<Inbound, Outbound>(
                 wrappingChannelSynchronously: channel,
                 configuration: .init(isOutboundHalfClosureEnabled: true)
             )
@@ -208,12 +217,12 @@ extension EngineTransport {
     }
 }
 
-extension NIOAsyncChannel where Inbound == ByteBuffer, Outbound == ByteBuffer {
+extension NIOAsyncChannel {
     /// Sends bytes and returns when the OS has accepted them, so a slow reader applies
     /// backpressure.
     ///
     /// Cancellation closes the connection, because the peer may never resume reading.
-    package func send(_ bytes: ByteBuffer) async throws {
+    package func send(_ bytes: Outbound) async throws {
         try await withTaskCancellationHandler {
             try await channel.writeAndFlush(bytes).get()
         } onCancel: { [channel] in
@@ -227,39 +236,17 @@ extension NIOAsyncChannel where Inbound == ByteBuffer, Outbound == ByteBuffer {
 
 /// Parses the output of a command without a terminal: an HTTP response head, then frames.
 private struct ExecFrames {
-    private static let longestHead = 64 << 10
     private static let longestComplaint = 500
 
-    private var head: [UInt8]? = []
+    private(set) var response = HijackResponse()
     private var frames = LogFrames()
     private var ready: [ByteBuffer] = []
     private var errors: [UInt8] = []
 
-    /// Whether the response head is complete.
-    var hasBegun: Bool { head == nil }
-
     /// - Throws: the engine's error.
     mutating func take(_ piece: ByteBuffer) throws {
-        guard var head else { return sort(frames.feed(piece.readableBytesView)) }
-        head += piece.readableBytesView
-        self.head = head
-        guard let end = head.firstRange(of: Array("\r\n\r\n".utf8)) else {
-            if head.count > Self.longestHead { throw ChannelError.ioOnClosedChannel }
-            return
-        }
-        let line = String(decoding: head.prefix { $0 != 0x0D }, as: UTF8.self)
-        let status = line.split(separator: " ").dropFirst().first.flatMap { Int($0) } ?? 0
-        let rest = head[end.upperBound...]
-        guard status == 101 || status == 200 else {
-            let message = (try? JSONValue(bytes: Array(rest)))?["message"]?.text ?? line
-            throw EngineError(status: status, message: message)
-        }
-        self.head = nil
-        sort(frames.feed(rest))
-    }
-
-    private mutating func sort(_ frames: [LogFrames.Frame]) {
-        for frame in frames {
+        guard let bytes = try response.take(piece) else { return }
+        for frame in frames.feed(bytes) {
             if frame.stream == 1 {
                 ready.append(ByteBuffer(bytes: frame.payload))
             } else {

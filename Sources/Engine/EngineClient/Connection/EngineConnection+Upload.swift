@@ -1,5 +1,6 @@
 import Basics
 import NIOCore
+import NIOHTTP1
 import SwarmModel
 
 extension EngineConnection {
@@ -17,41 +18,40 @@ extension EngineConnection {
         try await admit(request)
         use.openTerminal()
         defer { use.closeTerminal() }
-        let head = rawHead(
+        let head = directHead(
             request,
-            ["Connection: close", "Content-Type: application/x-tar", "Transfer-Encoding: chunked"]
+            [
+                "Connection": "close", "Content-Type": "application/x-tar",
+                "Transfer-Encoding": "chunked",
+            ]
         )
-        let engine = try await transport.openBytes()
+        let engine: NIOAsyncChannel<HTTPClientResponsePart, HTTPClientRequestPart> =
+            try await transport.open { try $0.pipeline.syncOperations.addHTTPClientHandlers() }
         try await engine.executeThenClose { responses, _ in
             var failure: (any Error)?
             do {
-                try await engine.send(ByteBuffer(bytes: head))
+                try await engine.send(.head(head))
                 try await produce { piece in
                     guard !piece.isEmpty else { return }
-                    var chunk = ByteBuffer(string: String(piece.count, radix: 16) + "\r\n")
-                    chunk.writeBytes(piece)
-                    chunk.writeString("\r\n")
-                    try await engine.send(chunk)
+                    try await engine.send(.body(.byteBuffer(ByteBuffer(bytes: piece))))
                 }
-                try await engine.send(ByteBuffer(string: "0\r\n\r\n"))
+                try await engine.send(.end(nil))
             } catch {
                 // The engine may have closed the connection after it sent the reason.
                 failure = error
                 engine.channel.close(promise: nil)
             }
-            var response = ""
+            var status: Int?
+            var body: [UInt8] = []
             do {
-                for try await piece in responses where response.utf8.count < 1 << 16 {
-                    response += String(buffer: piece)
+                for try await part in responses where body.count < 1 << 16 {
+                    if case .head(let head) = part { status = Int(head.status.code) }
+                    if case .body(let piece) = part { body += piece.readableBytesView }
                 }
             } catch {
                 failure = failure ?? error
             }
-            let status = response.split(separator: " ").dropFirst().first.flatMap { Int($0) }
-            if let status, status != 200 {
-                let body = response.firstMatch(of: #/\{.*\}/#).map { Array($0.0.utf8) }
-                throw Self.rejection(status, body ?? Array(response.utf8))
-            }
+            if let status, status != 200 { throw Self.rejection(status, body) }
             if let error = failure ?? (status == nil ? HTTPError.closed : nil) {
                 throw error as? EngineError ?? EngineError(status: 0, message: text(for: error))
             }

@@ -220,18 +220,30 @@ extension EngineConnection {
     /// Returns the head and body of a request that upgrades its connection to a raw stream.
     func upgradeHead(_ request: EngineRequest) throws -> [UInt8] {
         let body = try request.body.map { Array(try OrderedJSON.compact($0).utf8) } ?? []
-        let headers = [
-            "Connection: Upgrade", "Upgrade: tcp", "Content-Type: application/json",
-            "Content-Length: \(body.count)",
-        ]
-        return rawHead(request, headers) + body
+        let head = directHead(
+            request,
+            [
+                "Connection": "Upgrade", "Upgrade": "tcp", "Content-Type": "application/json",
+                "Content-Length": "\(body.count)",
+            ]
+        )
+        let start = "\(head.method.rawValue) \(head.uri) HTTP/1.1"
+        let lines = [start] + head.headers.map { "\($0.name): \($0.value)" } + ["", ""]
+        return lines.joined(separator: "\r\n").utf8 + body
     }
 
-    func rawHead(_ request: EngineRequest, _ headers: [String]) -> [UInt8] {
-        let common = commonHeaders.map { "\($0.name): \($0.value)" }
-        let start = "\(request.method.rawValue) \(pathPrefix)/v\(version)\(request.target) HTTP/1.1"
-        let lines = [start, "Host: docker"] + common + headers + ["", ""]
-        return Array(lines.joined(separator: "\r\n").utf8)
+    /// Returns the head of a request that has its own connection, which bypasses an HTTP proxy.
+    func directHead(_ request: EngineRequest, _ more: HTTPHeaders) -> HTTPRequestHead {
+        var headers: HTTPHeaders = ["Host": "docker"]
+        headers.add(contentsOf: commonHeaders)
+        headers.add(contentsOf: more)
+        let uri = "\(pathPrefix)/v\(version)\(request.target)"
+        return HTTPRequestHead(
+            version: .http1_1,
+            method: HTTPMethod(rawValue: request.method.rawValue),
+            uri: uri,
+            headers: headers
+        )
     }
 }
 

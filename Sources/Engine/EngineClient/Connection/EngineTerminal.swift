@@ -237,7 +237,6 @@ private final class HijackHandler: ChannelDuplexHandler {
     typealias OutboundIn = ByteBuffer
     typealias OutboundOut = ByteBuffer
 
-    private static let longestHead = 64 << 10
     /// The low and high watermarks, in chunks, for backpressure.
     private static let waitingPieces = 8...64
 
@@ -245,7 +244,7 @@ private final class HijackHandler: ChannelDuplexHandler {
     private let timeout: TimeAmount
     private let begun: EventLoopPromise<EngineTerminal.Pieces>
     private var pieces: EngineTerminal.Pieces.Source?
-    private var waiting: [UInt8] = []
+    private var response = HijackResponse()
     private var isReaderBusy = false
     private var isReadWaiting = false
 
@@ -262,33 +261,19 @@ private final class HijackHandler: ChannelDuplexHandler {
     func channelActive(context: ChannelHandlerContext) {
         context.writeAndFlush(wrapOutboundOut(ByteBuffer(bytes: head)), promise: nil)
         context.eventLoop.assumeIsolated().scheduleTask(in: timeout) {
-            if self.pieces == nil { self.fail(HTTPError.silent, context) }
+            if self.pieces == nil {
+                self.fail(self.response.rejection ?? HTTPError.silent, context)
+            }
         }
         context.fireChannelActive()
     }
 
     func channelRead(context: ChannelHandlerContext, data: NIOAny) {
-        let bytes = Array(unwrapInboundIn(data).readableBytesView)
-        guard pieces == nil else { return yield(bytes, context) }
-        waiting += bytes
-        guard let end = waiting.firstRange(of: Array("\r\n\r\n".utf8)) else {
-            if waiting.count > Self.longestHead { fail(HTTPError.tooLong, context) }
-            return
-        }
-        let status = String(decoding: waiting.prefix { $0 != 13 }, as: UTF8.self)
-            .split(separator: " ").dropFirst().first.flatMap { Int($0) }
-        guard let status, status == 101 || status == 200 else {
-            // An error body is short and arrives with the head or right after it.
-            let body = Array(waiting[end.upperBound...])
-            if (try? JSONValue(bytes: body)) != nil {
-                fail(EngineConnection.rejection(status ?? 0, body), context)
-            }
-            return
-        }
-        begin(context)
-        let rest = Array(waiting[end.upperBound...])
-        waiting = []
-        if !rest.isEmpty { yield(rest, context) }
+        do {
+            guard let bytes = try response.take(unwrapInboundIn(data)) else { return }
+            if pieces == nil { begin(context) }
+            if !bytes.isEmpty { yield(bytes, context) }
+        } catch { fail(error, context) }
     }
 
     private func begin(_ context: ChannelHandlerContext) {
@@ -319,11 +304,7 @@ private final class HijackHandler: ChannelDuplexHandler {
     }
 
     func channelInactive(context: ChannelHandlerContext) {
-        if pieces == nil {
-            let end = waiting.firstRange(of: Array("\r\n\r\n".utf8))
-            let error = end.map { EngineConnection.rejection(0, Array(waiting[$0.upperBound...])) }
-            begun.fail(error ?? HTTPError.closed)
-        }
+        if pieces == nil { begun.fail(response.rejection ?? HTTPError.closed) }
         pieces?.finish()
         context.fireChannelInactive()
     }

@@ -1,3 +1,4 @@
+import Basics
 import Ciphers
 import FoundationEssentials
 import Glibc
@@ -178,10 +179,7 @@ package struct DockerContexts: Sendable {
     /// Returns the hexadecimal SHA-256 digest of a context's name, which Docker uses as its
     /// directory name.
     static func digest(of name: String) -> String {
-        SHA256.digest(of: Array(name.utf8)).map { byte in
-            let digits = String(byte, radix: 16)
-            return digits.count == 1 ? "0" + digits : digits
-        }.joined()
+        SHA256.digest(of: Array(name.utf8)).hexadecimal
     }
 
     private var directory: String {

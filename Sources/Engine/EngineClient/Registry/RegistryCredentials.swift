@@ -50,8 +50,7 @@ package struct RegistryCredentials: Sendable {
         for scalar in json.unicodeScalars {
             switch scalar {
             case "<", ">", "&", "\u{2028}", "\u{2029}":
-                let digits = String(scalar.value, radix: 16)
-                text += #"\u"# + String(repeating: "0", count: 4 - digits.count) + digits
+                text += #"\u"# + scalar.value.hexadecimal(width: 4)
             default: text.unicodeScalars.append(scalar)
             }
         }

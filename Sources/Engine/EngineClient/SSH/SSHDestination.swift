@@ -43,13 +43,13 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
             throw Self.rejection("query parameters are not allowed: \"\(query)\"")
         }
         var authority = String(rest.prefix { $0 != "/" })
-        let path = Self.unescaped(String(rest.dropFirst(authority.count)))
+        let path = Self.unescaped(rest.dropFirst(authority.count))
         if let separator = authority.lastIndex(of: "@") {
             let name = authority[..<separator]
             guard !name.contains(":") else {
                 throw Self.rejection("plain-text password is not supported")
             }
-            user = name.isEmpty ? nil : Self.unescaped(String(name))
+            user = name.isEmpty ? nil : Self.unescaped(name)
             authority = String(authority[authority.index(after: separator)...])
         }
         guard let (host, port) = EngineAddress.hostAndPort(authority) else {
@@ -69,21 +69,8 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
         .badAddress("ssh host connection is not valid: invalid SSH URL: \(message)")
     }
 
-    /// Decodes percent escapes such as `%20` in a URL component.
-    private static func unescaped(_ text: String) -> String {
-        var bytes: [UInt8] = []
-        var rest = Array(text.utf8)[...]
-        while let byte = rest.popFirst() {
-            if byte == UInt8(ascii: "%"), rest.count >= 2,
-                let code = UInt8(String(decoding: rest.prefix(2), as: UTF8.self), radix: 16)
-            {
-                bytes.append(code)
-                rest = rest.dropFirst(2)
-            } else {
-                bytes.append(byte)
-            }
-        }
-        return String(decoding: bytes, as: UTF8.self)
+    private static func unescaped(_ text: Substring) -> String {
+        percentDecoded(text) ?? String(text)
     }
 
     package var description: String {

@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 package import Machines
+import PureCalls
 package import SwarmModel
 import SwarmStore
 

@@ -23,9 +23,7 @@ struct SimulatedLoad: Sendable {
     ///   - seed: the container's ID.
     ///   - imageBytes: the size of its image, or 0 if unknown.
     init(seed: String, imageBytes: Int64) {
-        var sum: UInt64 = 0xcbf2_9ce4_8422_2325
-        for byte in seed.utf8 { sum = (sum ^ UInt64(byte)) &* 0x100_0000_01b3 }
-        var generator = SeededGenerator(seed: sum)
+        var generator = SeededGenerator(seed: FNV.hash(seed.utf8))
         let between = { (low: Double, high: Double) in
             low + (high - low) * Double(generator.next() % 1_000) / 1_000
         }

@@ -1,3 +1,4 @@
+import Basics
 package import SwarmModel
 
 /// A complete client request, reduced to the parts that the Engine API uses.
@@ -83,7 +84,7 @@ package struct APITarget: Hashable, Sendable {
         query = try QueryItems(Substring(text.utf8[path.endIndex...].dropFirst()))
         var parts: [String] = []
         for piece in path.split(separator: UInt8(ascii: "/")) {
-            guard let part = PercentCoding.decode(Substring(piece), plusIsSpace: false),
+            guard let part = percentDecoded(Substring(piece)),
                 !part.utf8.contains(where: { $0 < 0x20 || $0 == 0x7F })
             else { throw .badRequest }
             if part == "." || part == ".." { throw .pageNotFound }

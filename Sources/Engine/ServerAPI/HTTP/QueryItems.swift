@@ -1,3 +1,4 @@
+import Basics
 package import SwarmModel
 
 /// The decoded query of a request.
@@ -21,8 +22,8 @@ package struct QueryItems: Hashable, Sendable {
         for piece in pieces {
             let mark = piece.firstIndex(of: "=") ?? piece.endIndex
             let value = mark < piece.endIndex ? piece[piece.index(after: mark)...] : ""
-            guard let key = PercentCoding.decode(piece[..<mark], plusIsSpace: true),
-                let decoded = PercentCoding.decode(value, plusIsSpace: true)
+            guard let key = percentDecoded(piece[..<mark], plusIsSpace: true),
+                let decoded = percentDecoded(value, plusIsSpace: true)
             else { throw .badRequest }
             if items[key] == nil {
                 items[key] = decoded
@@ -86,32 +87,5 @@ package struct QueryItems: Hashable, Sendable {
             message: "invalid \(kind) version '\(text)': strconv.ParseUint: parsing \"\(text)\": "
                 + "invalid syntax"
         )
-    }
-}
-
-/// Percent encoding for URLs.
-enum PercentCoding {
-    /// Decodes the escapes in a string.
-    ///
-    /// Returns `nil` for invalid escapes or invalid UTF-8.
-    static func decode(_ text: Substring, plusIsSpace: Bool) -> String? {
-        guard plusIsSpace || text.utf8.contains(UInt8(ascii: "%")) else { return String(text) }
-        var bytes: [UInt8] = []
-        var rest = text.utf8
-        while let byte = rest.popFirst() {
-            switch byte {
-            case UInt8(ascii: "%"):
-                guard let high = digit(rest.popFirst()), let low = digit(rest.popFirst())
-                else { return nil }
-                bytes.append(high << 4 | low)
-            case UInt8(ascii: "+") where plusIsSpace: bytes.append(0x20)
-            default: bytes.append(byte)
-            }
-        }
-        return String(validating: bytes, as: UTF8.self)
-    }
-
-    private static func digit(_ byte: UInt8?) -> UInt8? {
-        byte.flatMap { Character(Unicode.Scalar($0)).hexDigitValue }.map { UInt8($0) }
     }
 }

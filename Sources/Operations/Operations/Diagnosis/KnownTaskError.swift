@@ -29,7 +29,7 @@ package struct KnownTaskError: Sendable {
 
     package static let all: [KnownTaskError] = {
         let text = EmbeddedFiles.all["catalogs/task-errors.yml"] ?? ""
-        let groups = (try? YAMLElement.settings(in: text))?.members ?? []
+        let groups = (try? YAMLElement.settings(in: text.utf8))?.members ?? []
         return groups.flatMap { group in
             (group.value.items ?? []).map { KnownTaskError($0, group: group.key.text ?? "") }
         }

@@ -48,7 +48,7 @@ package struct UpgradePlan: Sendable {
 
     package init(to target: DockerVersion, in store: Store) throws {
         let file = try YAMLElement.settings(
-            in: EmbeddedFiles.all["catalogs/engine-upgrades.yml"] ?? ""
+            in: (EmbeddedFiles.all["catalogs/engine-upgrades.yml"] ?? "").utf8
         )
         updated = file?["updated"]?.text ?? ""
         newest = file?["newest"]?.text.flatMap { DockerVersion($0) } ?? target

@@ -22,11 +22,7 @@ package struct PlanIndex: Hashable, Sendable, CustomStringConvertible {
             value = 0
             return
         }
-        // FNV-1a is stable across processes, unlike Swift's hashing.
-        var hash: UInt64 = 0xcbf2_9ce4_8422_2325
-        for byte in objects.sorted().joined(separator: "\n").utf8 {
-            hash = (hash ^ UInt64(byte)) &* 0x100_0000_01b3
-        }
+        let hash = FNV.hash(objects.sorted().joined(separator: "\n").utf8)
         // Keep 40 bits, because JSON parsers keep only 53 and a shorter number is easier to copy.
         value = max(1, hash >> 24)
     }

@@ -2,6 +2,7 @@ import Basics
 import FoundationEssentials
 import Glibc
 import Machines
+import POSIX
 import SwarmModel
 
 /// Saves and loads the engine state of a cluster's simulated machines.
@@ -110,7 +111,7 @@ struct EngineFiles: Sendable {
         guard let bytes = try? BinaryCoder.encode(value),
             (try? SystemFiles.makePrivateDirectory(location)) != nil
         else { return }
-        try? SystemFiles.writePrivately(bytes, to: location + "/" + name)
+        try? AtomicFile(for: location + "/" + name, isOnlyWriter: true).commit(bytes)
     }
 
     /// Returns a machine's directory.

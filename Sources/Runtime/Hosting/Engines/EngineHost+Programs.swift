@@ -20,7 +20,7 @@ extension EngineHost {
         let profile = agents.catalog.profile(of: origin) ?? ImageProfile()
         let start = await host.now
         let task = Self.task(for: container, image: origin, at: start)
-        var random = SeededGenerator(seed: StableDigits.sum(of: Array(id.description.utf8)))
+        var random = SeededGenerator(seed: FNV.hash(id.description.utf8))
         let exit = Self.exit(of: container, profile)
         let end = exit.map {
             start + profile.start.duration(using: &random) + $0.after.duration(using: &random)
@@ -75,7 +75,7 @@ extension EngineHost {
         at start: Moment
     ) -> SwarmTask {
         var random = SeededGenerator(
-            seed: StableDigits.sum(of: Array(container.id.description.utf8))
+            seed: FNV.hash(container.id.description.utf8)
         )
         var spec = TaskSpec()
         spec.container.image = image

@@ -1,5 +1,6 @@
 import CReplicaShim
 package import Glibc
+import POSIX
 
 /// The file operations for running replicas as processes or containers.
 package enum Files {
@@ -59,10 +60,9 @@ package enum Files {
 
     /// Atomically replaces a file.
     package static func replace(_ path: String, with text: String) throws(ReplicaError) {
-        let draft = path + ".draft"
-        unlink(draft)
-        try create(draft, Array(text.utf8))
-        guard rename(draft, path) == 0 else { throw .last(path) }
+        do {
+            try AtomicFile(for: path, isOnlyWriter: true).commit(Array(text.utf8), syncs: false)
+        } catch { throw ReplicaError("\(path): \(error.reason)") }
     }
 
     /// Writes to an existing system file, such as a cgroup control file.

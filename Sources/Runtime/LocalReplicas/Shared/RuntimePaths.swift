@@ -1,3 +1,4 @@
+import Basics
 import CReplicaShim
 import Glibc
 
@@ -10,10 +11,7 @@ package enum RuntimePaths {
         let resolved = realpath(directory, nil)
         defer { free(resolved) }
         let path = resolved.map { String(cString: $0) } ?? directory
-        let number = path.utf8.reduce(0xCBF2_9CE4_8422_2325) {
-            ($0 ^ UInt64($1)) &* 0x100_0000_01B3
-        }
-        return "skep-" + String(number, radix: 36).suffix(8)
+        return "skep-" + String(FNV.hash(path.utf8), radix: 36).suffix(8)
     }
 
     /// A writable in-memory directory: the system-wide one, or else the logged-in user's.

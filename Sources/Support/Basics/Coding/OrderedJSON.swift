@@ -165,10 +165,7 @@ private final class JSONWriter: CodingWriter {
         case UInt8(ascii: "\n"): bytes.append(contentsOf: #"\n"#.utf8)
         case UInt8(ascii: "\r"): bytes.append(contentsOf: #"\r"#.utf8)
         case UInt8(ascii: "\t"): bytes.append(contentsOf: #"\t"#.utf8)
-        case 0..<0x20:
-            let digits = String(byte, radix: 16)
-            bytes.append(contentsOf: (byte < 16 ? #"\u000"# : #"\u00"#).utf8)
-            bytes.append(contentsOf: digits.utf8)
+        case 0..<0x20: bytes.append(contentsOf: (#"\u"# + byte.hexadecimal(width: 4)).utf8)
         default: bytes.append(byte)
         }
     }

@@ -1,4 +1,5 @@
 import Basics
+import PureCalls
 import SwarmModel
 
 /// The current value of one property of a cluster object, for comparison with a lesson's goal.
@@ -19,14 +20,14 @@ enum LessonFact {
         switch (self, desired) {
         case (.number(let number, let whole), .number(let desired)):
             desired.holds(for: number, of: whole)
-        case (.text(let text), .text(let pattern)): LessonName.matches(text, pattern)
+        case (.text(let text), .text(let pattern)): Glob.matches(text, stars: pattern)
         case (.texts(let texts), .texts(let patterns)):
             patterns.allSatisfy { pattern in
-                texts.contains { $0.contains { LessonName.matches($0, pattern) } }
+                texts.contains { $0.contains { Glob.matches($0, stars: pattern) } }
             }
         case (.pairs(let pairs), .pairs(let desired)):
             desired.allSatisfy { key, value in
-                pairs[key].map { value.isEmpty || LessonName.matches($0, value) } ?? false
+                pairs[key].map { value.isEmpty || Glob.matches($0, stars: value) } ?? false
             }
         case (.flag(let flag), .flag(let desired)): flag == desired
         case (.time(let time), .lasting(let desired)): time >= desired
@@ -62,23 +63,6 @@ extension LessonProperty.Desired {
         case .flag(let flag): flag ? "yes" : "no"
         case .lasting(let time): GoDuration.format(time)
         }
-    }
-}
-
-/// Matches names against patterns in which `*` is a wildcard.
-package enum LessonName {
-    package static func matches(_ name: String, _ pattern: String) -> Bool {
-        guard pattern.utf8.contains(UInt8(ascii: "*")) else { return name == pattern }
-        let parts = pattern.split(separator: "*", omittingEmptySubsequences: false)
-        guard let first = parts.first, let last = parts.last, name.hasPrefix(first) else {
-            return false
-        }
-        var rest = name.dropFirst(first.count)
-        for part in parts.dropFirst().dropLast() where !part.isEmpty {
-            guard let found = rest.firstRange(of: part) else { return false }
-            rest = rest[found.upperBound...]
-        }
-        return rest.hasSuffix(last)
     }
 }
 

@@ -1,6 +1,7 @@
 import Basics
 package import ClusterSession
 import Overlay
+import PureCalls
 import SwarmModel
 import SwarmStore
 
@@ -61,7 +62,7 @@ package struct LessonJudge: Sendable {
             verdict.add(finding)
             if left > .zero { verdict.note(left) }
         case .refused(let pattern):
-            let holds = scene.rejection.map { LessonName.matches($0, pattern) } ?? false
+            let holds = scene.rejection.map { Glob.matches($0, stars: pattern) } ?? false
             let claim = LessonFinding(true, "a command was rejected with %@", pattern)
             let demand = LessonFinding(false, "a command must be rejected with %@", pattern)
             verdict.add(holds ? claim : claim.unmet(demand))

@@ -1,4 +1,5 @@
 import ClusterSession
+import PureCalls
 import SwarmModel
 import SwarmStore
 
@@ -160,7 +161,7 @@ extension LessonScene {
             _ name: (Object) -> String,
             _ fact: @escaping (String, Object) -> LessonFact?
         ) -> [Subject] {
-            objects.filter { LessonName.matches(name($0), pattern) }.map { object in
+            objects.filter { Glob.matches(name($0), stars: pattern) }.map { object in
                 Subject(name: name(object)) { fact($0, object) }
             }
         }

@@ -18,7 +18,7 @@ package struct LessonFile {
     ///   - contents: reads the files that the lesson refers to.
     /// - Returns: the parts of the lesson that could be parsed, and all errors.
     package static func read(
-        _ text: String,
+        _ text: some Collection<UInt8>,
         file: String,
         contents: @escaping Reading
     ) -> (lesson: Lesson, problems: [LessonProblem]) {
@@ -46,7 +46,7 @@ package struct LessonFile {
             )
         }
         if let line = problems.all.first?.line,
-            let advice = YAMLWhitespace.advice(for: text, errorLine: line)
+            let advice = YAMLWhitespace.advice(for: Array(text), errorLine: line)
         {
             problems.add(advice, at: line, "")
         }

@@ -1,5 +1,6 @@
 package import Basics
 import ClusterSession
+import PureCalls
 import SwarmModel
 import SwarmStore
 
@@ -31,10 +32,7 @@ enum RecordingFormat {
         var head: [UInt8] = [kind.rawValue]
         head.append(UInt64(max(0, time.nanoseconds)), bytes: 8)
         head.append(UInt64(payload.count), bytes: 4)
-        var checksum = Checksum()
-        checksum.feed(head)
-        checksum.feed(payload)
-        head.append(UInt64(checksum.value), bytes: 4)
+        head.append(CRC32.of(head, payload), bytes: 4)
         return head + payload
     }
 }
@@ -194,24 +192,4 @@ extension [UInt8] {
 extension Sequence<UInt8> {
     /// These bytes as a little-endian number.
     var number: UInt64 { reversed().reduce(0) { $0 << 8 | UInt64($1) } }
-}
-
-/// CRC-32, as used by zip and PNG.
-struct Checksum {
-    private static let table: [UInt32] = (0..<256).map { index in
-        (0..<8).reduce(UInt32(index)) { value, _ in
-            value & 1 == 1 ? 0xEDB8_8320 ^ (value >> 1) : value >> 1
-        }
-    }
-
-    private var state: UInt32 = 0xFFFF_FFFF
-    var value: UInt32 { ~state }
-
-    mutating func feed(_ bytes: some Sequence<UInt8>) {
-        var state = state
-        for byte in bytes {
-            state = Self.table[Int((state ^ UInt32(byte)) & 0xFF)] ^ (state >> 8)
-        }
-        self.state = state
-    }
 }

@@ -1,5 +1,6 @@
 package import ClusterSession
 import Basics
+import PureCalls
 
 /// A random-access byte source.
 package protocol RecordedBytes: Sendable {
@@ -144,10 +145,8 @@ package struct RecordingIndex: Sendable {
             flaw = "truncated: showing the part that was saved"
             return nil
         }
-        var checksum = Checksum()
-        checksum.feed(head[..<13])
-        checksum.feed(try source.bytes(in: start..<start + size))
-        guard UInt64(checksum.value) == head[13..<17].number else {
+        let payload = try source.bytes(in: start..<start + size)
+        guard CRC32.of(Array(head[..<13]), payload) == head[13..<17].number else {
             flaw = "damaged at byte \(offset): showing the part before it"
             return nil
         }

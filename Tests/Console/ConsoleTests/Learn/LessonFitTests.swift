@@ -22,7 +22,7 @@ struct LessonFitTests {
 
     @Test(arguments: files)
     func `each goal is visible at 80x24, and each instruction at 60x16`(file: String) throws {
-        let lesson = LessonFile.read(Self.text(of: file), file: file) { Self.text(of: $0) }.0
+        let lesson = LessonFile.read(Self.text(of: file).utf8, file: file) { Self.text(of: $0) }.0
         #expect(!lesson.steps.isEmpty)
         for (index, step) in lesson.steps.enumerated() {
             var driver = ConsoleDriver(size: Size(columns: 80, rows: 24))

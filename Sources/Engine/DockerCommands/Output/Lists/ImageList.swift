@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Machines
+import PureCalls
 import SwarmModel
 import SwarmStore
 
@@ -103,33 +104,7 @@ struct ImageList {
             return image == requested.asTagged
                 || (desired?.tag == nil && image.asRepository == requested.asTagged.asRepository)
         }
-        return Self.fits(image[...], requested[...])
-            || Self.fits(image.asRepository[...], requested[...])
-    }
-
-    /// Matches a glob pattern.
-    ///
-    /// `*` matches any characters except a slash, and `?` matches one such character.
-    private static func fits(_ text: Substring, _ pattern: Substring) -> Bool {
-        var (text, pattern) = (text, pattern)
-        // The backtracking point for the most recent `*`.
-        var star: (text: Substring, pattern: Substring)?
-        while !text.isEmpty || !pattern.isEmpty {
-            if pattern.first == "*" {
-                pattern.removeFirst()
-                star = (text, pattern)
-            } else if let next = text.first, let symbol = pattern.first,
-                next == symbol || (symbol == "?" && next != "/")
-            {
-                text.removeFirst()
-                pattern.removeFirst()
-            } else {
-                guard let last = star, let next = last.text.first, next != "/" else { return false }
-                (text, pattern) = (last.text.dropFirst(), last.pattern)
-                star = (text, pattern)
-            }
-        }
-        return true
+        return Glob.matches(image, requested) || Glob.matches(image.asRepository, requested)
     }
 }
 

@@ -1,9 +1,7 @@
+import PureCalls
 import Testing
 
-@testable import Console
-@testable import Reports
-
-struct PatternTests {
+struct RegularExpressionTests {
     @Test(arguments: [
         ("web", "shop_WEB", true), ("^web", "shop_web", false),
         ("^shop_(web|api)$", "shop_api", true),
@@ -17,25 +15,36 @@ struct PatternTests {
     ])
     func `matches the supported pattern syntax`(pattern: String, text: String, isFound: Bool) throws
     {
-        #expect(try Pattern(pattern).isFound(in: text) == isFound)
+        #expect(try RegularExpression(pattern).isFound(in: text) == isFound)
     }
 
-    @Test(arguments: ["(", ")", "[a", "*a", "a{200}", "\\", "[b-a]", "[é]", "(a{90}){90}"])
+    @Test(arguments: ["(", ")", "[a", "*a", "\\", "[b-a]", "(a)\\1", "\\C", "((ab){900}){900}"])
     func `rejects an invalid pattern with an error`(pattern: String) {
-        #expect(throws: Pattern.SyntaxError.self) { try Pattern(pattern) }
+        #expect(throws: RegularExpression.SyntaxError.self) { try RegularExpression(pattern) }
     }
 
-    @Test func `returns leftmost-longest matches`() throws {
-        #expect(try Pattern("a+").ranges(in: "baab aaa") == [1..<3, 5..<8])
-        #expect(try Pattern("a|ab").ranges(in: "ab") == [0..<2])
-        #expect(try Pattern("x*").ranges(in: "abc") == [])
+    @Test func `returns the matches that are not empty`() throws {
+        #expect(try RegularExpression("a+").ranges(in: "baab aaa") == [1..<3, 5..<8])
+        #expect(try RegularExpression("É").ranges(in: "aéé") == [1..<3, 3..<5])
+        #expect(try RegularExpression("x*").ranges(in: "abc") == [])
     }
 
     @Test func `matches a pathological pattern in linear time`()
         throws
     {
-        let pattern = try Pattern("(a*)*(a*)*(a|aa)+b")
+        let pattern = try RegularExpression("(a*)*(a*)*(a|aa)+b")
         #expect(pattern.isFound(in: String(repeating: "a", count: 20_000)) == false)
         #expect(pattern.isFound(in: String(repeating: "a", count: 2_000) + "b"))
+    }
+
+    @Test(.timeLimit(.minutes(1)), arguments: ["(a+)+$", "(a|aa)*[bc]", "a*a*a*a*a*a*[bc]"])
+    func `stops a hostile pattern at the step limit`(pattern: String) throws {
+        let text = String(repeating: "a", count: 5_000) + "!"
+        #expect(try !RegularExpression(pattern).isFound(in: text))
+    }
+
+    @Test func `finds an ordinary pattern after a long word`() throws {
+        let text = String(repeating: "e", count: 1_000) + " an.error"
+        #expect(try RegularExpression(#"\S+rror"#).isFound(in: text))
     }
 }

@@ -1,0 +1,1 @@
+/* This target only overrides the weak functions of CProgram/build.c. */
