@@ -76,10 +76,14 @@ push_shop() {
   local releases
   mapfile -t releases < <(seq "$RELEASES")
   mkdir -p "$LAYERS"
-  layer busybox
-  layer nginx usr/sbin/nginx
-  layer redis-server usr/bin/redis-check-rdb
-  layer traefik usr/bin/traefik
+  # Labs that start together share the cache.
+  {
+    flock 9
+    layer busybox
+    layer nginx usr/sbin/nginx
+    layer redis-server usr/bin/redis-check-rdb
+    layer traefik usr/bin/traefik
+  } 9<"$LAYERS"
   # nginx reads no variables, so the script fills in the config that the stack mounts.
   local nginx="sed s/RELEASE/\$RELEASE/\\\\;s/STATUS/\$STATUS/ /site.conf >/tmp/nginx.conf; exec nginx -e stderr -c /tmp/nginx.conf"
   push_images web nginx "STATUS=200; $nginx" "${releases[@]}"
