@@ -208,6 +208,8 @@ package struct Forecast: Hashable, Sendable {
     package var tasks: [FinalTaskState]
     /// The nodes that differ at the end, sorted by name.
     package var nodes: [NodeChange] = []
+    /// The networks that the commands create.
+    package var networks: [Network] = []
     /// The tasks that the commands cause the scheduler to skip, or that it skips although the
     /// commands make room for them.
     package var skipped: [SkippedTasks] = []

@@ -25,6 +25,9 @@ extension ForecastRecord {
         )
         forecast.tasks.sort { $0.id < $1.id }
         forecast.nodes = nodes.changes(from: first, to: last)
+        forecast.networks = last.networks.filter {
+            first.network($0.id) == nil && !$0.spec.isNodeLocal
+        }
         forecast.skipped = skipped.changes(in: world)
     }
 

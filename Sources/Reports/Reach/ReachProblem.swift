@@ -51,7 +51,9 @@ extension Risk {
         let specs =
             store.services.filter { !affected.contains($0.id) }.map(\.spec)
             + forecast.services.compactMap(\.spec)
-        let problems = ReachProblem.all(in: specs, store: store)
+        var later = store
+        later.mirror(networks: store.networks + forecast.networks)
+        let problems = ReachProblem.all(in: specs, store: later)
         let known =
             problems.isEmpty ? [] : ReachProblem.all(in: store.services.map(\.spec), store: store)
         return problems.filter { new in

@@ -41,7 +41,7 @@ extension RouterCheck {
                 isCertain: !mayUseIngress
             )
         }
-        // A forecast has networks whose names are unknown.
+        // An engine does not list the networks host and bridge.
         guard networks(of: spec).count == spec.task.networks.count else { return nil }
         return repair(
             "it has no network named \(wanted), so Traefik (\(name)) can choose one that the proxy is not on",

@@ -1,8 +1,10 @@
 import Basics
 import ClusterSession
 import Forecasting
+import Foundation
 import Localization
 import Operations
+import ProgramKit
 import SwarmModel
 import SwarmStore
 import SwarmWorld
@@ -244,5 +246,39 @@ struct RouteTests {
         let nodes = Set(members.nodes.map(\.id))
         let tests = PortTest.plan(Array(store.networks), from: nodes, members)
         #expect(tests.map { $0.cause(listeners: listeners) } == [cause])
+    }
+}
+
+extension RouteTests {
+    @Test func `a first plan checks the network label against the networks that it creates`()
+        async throws
+    {
+        let file = """
+            services:
+              proxy:
+                image: traefik:v3.7
+                command: [--providers.swarm, --providers.swarm.exposedByDefault=false]
+                volumes: ["/var/run/docker.sock:/var/run/docker.sock"]
+                networks: [edge]
+                deploy: {placement: {constraints: [node.role == manager]}}
+              site:
+                image: plain:1.0
+                networks: [back, edge]
+                deploy:
+                  labels:
+                    - traefik.enable=true
+                    - traefik.swarm.network=edge
+                    - traefik.http.routers.a.rule=Host
+                    - traefik.http.services.a.loadbalancer.server.port=80
+            networks: {edge: {}, back: {}}
+            """
+        let directory = try ScratchDirectory("routes")
+        defer { withExtendedLifetime(directory) {} }
+        let path = directory.path + "/stack.yml"
+        try file.write(toFile: path, atomically: true, encoding: .utf8)
+        try await FastSwarm.play { swarm in
+            let plan = await swarm.skep("plan -c \(path) shop")
+            #expect(plan.text.contains("it has no network named edge"), "\(plan.text)")
+        }
     }
 }
