@@ -6,7 +6,7 @@ import SwarmStore
 
 /// Keeps the ``ChangeEntry`` of one change in the swarm, from its first write to its end.
 ///
-/// The entry is saved beside the change, so a failure to save it never stops the change.
+/// The entry is saved in the background, so a failure to save it never stops the change.
 package actor HistoryRecorder {
     @TaskLocal package static var current: HistoryRecorder?
 
@@ -26,7 +26,9 @@ package actor HistoryRecorder {
     private var session: (any ClusterSession)?
     private var era: UInt64 = 0
     private var entry: ChangeEntry?
-    private var saved: ChangeEntry?
+    private var isEndSaved = false
+    /// A crash loop must not cause a write for each crash.
+    private var nextProgressSave = Moment.zero
     /// The state of the history that a write has replaced, or has found to be outdated.
     private var outdatedRevision: [UInt64]?
     private var watching: Task<Void, Never>?
@@ -82,6 +84,7 @@ package actor HistoryRecorder {
     private func begin(at snapshot: ClusterSnapshot, in session: any ClusterSession) -> Bool {
         guard entry == nil else { return false }
         era = snapshot.era
+        nextProgressSave = snapshot.now
         meter = DowntimeMeter(in: snapshot)
         entry = ChangeEntry(
             id: String(UInt32.random(in: 0x1000_0000...UInt32.max), radix: 16),
@@ -109,9 +112,8 @@ package actor HistoryRecorder {
     private func observe(_ snapshot: ClusterSnapshot) {
         guard entry?.result == nil, snapshot.era == era else { return }
         meter.observe(snapshot)
-        guard let saved, meter.downtime != entry?.downtime else { return }
-        let age = snapshot.wallTime(of: snapshot.now) - saved.updatedAt
-        guard entry?.downtime.isEmpty == true || age >= Lease.heartbeatInterval else { return }
+        guard meter.downtime != entry?.downtime, snapshot.now >= nextProgressSave else { return }
+        nextProgressSave = snapshot.now + Lease.heartbeatInterval
         entry?.downtime = meter.downtime
         save()
     }
@@ -159,7 +161,7 @@ package actor HistoryRecorder {
             let snapshot = await session.snapshot()
             // After a rewind, the change has never happened.
             guard snapshot.era == era, !snapshot.deniedKinds.contains("config"),
-                saved?.result == nil, let entry = completedEntry(at: snapshot)
+                !isEndSaved, let entry = completedEntry(at: snapshot)
             else { return nil }
             let history = ChangeHistory(in: snapshot.store)
             if history.revision == outdatedRevision {
@@ -168,7 +170,7 @@ package actor HistoryRecorder {
             }
             do throws(EngineError) {
                 for command in history.writes(of: entry) { try await session.sendRecord(command) }
-                saved = entry
+                isEndSaved = entry.result != nil
                 outdatedRevision = history.revision
                 return nil
             } catch {

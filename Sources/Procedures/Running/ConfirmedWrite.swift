@@ -39,12 +39,12 @@ package enum ConfirmedWrite: Hashable, Sendable {
         }
         respond(response)
         guard await recorder.hasEntry else { return }
-        var outcome = Outcome.done
+        let outcome: Outcome
         do {
             _ = try response.get()
             outcome = try await effect(after: before, recorder, in: console)
         } catch is CancellationError {
-            outcome.isDetached = true
+            outcome = .sent
         } catch {
             outcome = Outcome(error)
         }
@@ -79,16 +79,18 @@ package enum ConfirmedWrite: Hashable, Sendable {
             }
             return .done
         }
+        // A canary's result depends on its promotion, which is a change of its own.
+        if spec.canary != nil { return .sent }
         let snapshot = try await session.snapshot(showing: [id])
         guard let service = snapshot.store.service(id) else { return .done }
         let watch = ServiceWatch(service, after: .change, now: snapshot.now)
         var runner = OperationRunner(RolloutWatch([watch.expecting(spec, of: service)]))
         runner.isReadOnly = true
         try await OperationLoop(session: session, progress: console).run(&runner)
-        let outcome = runner.outcome.map { RolloutResult.Outcome($0) } ?? .timeout
+        guard let end = runner.outcome, !runner.watch.hasTimedOut else { return Outcome(.timedOut) }
         return await Outcome(
             of: RolloutResult(
-                outcome: outcome,
+                outcome: RolloutResult.Outcome(end),
                 services: runner.services,
                 snapshot: session.snapshot()
             )

@@ -15,6 +15,11 @@ package struct Outcome: Sendable {
 
     package static let done = Outcome(.done)
     package static let failed = Outcome(.failed)
+    static var sent: Outcome {
+        var outcome = done
+        outcome.isDetached = true
+        return outcome
+    }
 
     package var code: SkepExitCode
     /// The exit code of the user's own command, which replaces `code`.

@@ -88,7 +88,9 @@ import Testing
             "--timeout",
             "4m"
         )
+        let forward = try await swarm.skep("port-forward", "s_web", "80")
         await swarm.removeLocalCluster()
+        #expect(forward.code == 1 && forward.errors.contains("Publish the port"))
         try #require(first.code == 0, "\(first.errors)")
         let decoder = JSONDecoder()
         decoder.keyDecodingStrategy = .custom {

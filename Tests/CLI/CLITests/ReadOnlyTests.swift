@@ -43,6 +43,7 @@ struct ReadOnlyTests {
     static let readers: [String: [String]] = [
         "nodes": [], "services": [], "ps": ["shop_web"],
         "status": [], "why": ["shop_web"], "what-if": ["node2 fails"], "access": [], "top": [],
+        "history": [],
         "plan": ["-c", "FILE", "shop"], "wait": ["shop"], "rollout status": ["shop"],
         "rollout history": ["shop"], "logs": ["shop"], "backup": ["-o", "COPY"],
         "stack export": ["shop", "-o", "EXPORT"], "network check": [], "recover": [],

@@ -66,7 +66,7 @@ struct CredentialTests {
         "volume restore s_data out/data.tar --dry-run",
         "volume move s_data --to node3 --dry-run", "deploy -c bad.yml bad --wait --timeout 5s",
         "why bad_app", "why s_web", "why bad_json", "why bad_color", "why bad_token",
-        "status", "status --checks", "events --since 1h --timeout 1s",
+        "history", "status", "status --checks", "events --since 1h --timeout 1s",
         "watch --after 1s --command 'cat >>out/alerts' 2>&1 & sleep 2; kill -9 $!",
         "nodes", "services", "ps s", "ps bad", "top", "logs s", "access", "network check",
         "what-if --all",

@@ -182,6 +182,21 @@ import Testing
         #expect(swarm.world.managers.voters == [survivor], "nobody comes back by himself")
     }
 
+    @Test func `RFT-7 a survivor with an older state lists no former manager`() throws {
+        var swarm = try WorldDriver()
+        let survivor = try swarm.leader()
+        let others = swarm.followers
+        try swarm.perform(.fault(.isolate(survivor)))
+        swarm.run(.seconds(60))
+        try swarm.perform(.createNetwork(NetworkSpec(name: "lost")))
+        for id in others { try swarm.perform(.fault(.powerOff(id))) }
+        swarm.run(.seconds(60))
+        try swarm.perform(.forceNewCluster(survivor))
+        swarm.run(.seconds(10))
+        #expect(swarm.store.network(named: "lost") == nil)
+        #expect(swarm.store.nodes.filter { $0.manager != nil }.map(\.id) == [survivor])
+    }
+
     @Test func `RFT-8 ROL-8 a removed member causes no disruption and rejoins as a new member`()
         throws
     {

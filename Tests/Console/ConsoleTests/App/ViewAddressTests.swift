@@ -13,7 +13,7 @@ struct ViewAddressTests {
         "services/shop_web/json", "services/shop_web/why", "nodes/node2", "nodes/node2/tasks",
         "nodes/node2/logs", "managers/node1", "tasks/shop_web.1", "tasks/shop_web.1/logs",
         "tasks?failed", "services/shop_web/tasks?-r run|fail", "stacks/shop/services", "swarm",
-        "events",
+        "events", "history",
     ])
     func `reopens a view from its address`(text: String) {
         var driver = ConsoleDriver(demo.builder)

@@ -3,11 +3,13 @@ import Cells
 import ClusterSession
 import DockerCommands
 import Foundation
+import Reports
 import SwarmModel
 import SwarmStore
 import Testing
 
 @testable import Console
+@testable import Operations
 
 /// Tests the remaining screens at the four sizes: descriptions, nested lists, table modes and
 /// rarely used dialogs.
@@ -76,6 +78,36 @@ struct GoldenViewTests {
         for (columns, rows) in Golden.sizes {
             let driver = route.driver(columns, rows)
             try Golden.check(driver.grid(), name)
+        }
+    }
+
+    @Test func `the history matches its golden files`() throws {
+        var demo = DemoCluster()
+        demo.beginUpdate()
+        for (columns, rows) in Golden.sizes {
+            var driver = ConsoleDriver(demo.builder, size: Size(columns: columns, rows: rows))
+            var snapshot = try #require(driver.model.cluster).snapshot
+            let now = snapshot.wallTime(of: snapshot.now)
+            var patch = ChangeEntry(id: "a", author: "ops@ops1", startedAt: now)
+            patch.title = "maintenance node1 node2 node3"
+            patch.note = "kernel update"
+            patch.updatedAt = now + .seconds(250)
+            patch.result = .done
+            patch.downtime = [Downtime(service: "shop_db", milliseconds: 41_000)]
+            var drain = ChangeEntry(id: "b", author: "ci@runner", startedAt: now + .seconds(300))
+            drain.title = "drain node4"
+            let labels = try [patch, drain].map {
+                ("skep.history.\($0.id)", try OrderedJSON.compact($0))
+            }
+            var random = SeededGenerator(seed: 1)
+            var spec = ConfigSpec(name: "skep-history.1", labels: ["skep.history": ""], data: [0])
+            spec.labels.merge(labels) { $1 }
+            snapshot.store.mirror(configs: [Config(id: ConfigID(using: &random), spec: spec)])
+
+            driver.command("history")
+            #expect(driver.takeAllEffects().contains(.loadChanges))
+            driver.send(.changes(ChangeList(ClusterState(snapshot, receivedAt: now), [])))
+            try Golden.check(driver.grid(), "history")
         }
     }
 
