@@ -61,7 +61,7 @@ package enum Files {
     /// Atomically replaces a file.
     package static func replace(_ path: String, with text: String) throws(ReplicaError) {
         do {
-            try AtomicFile(for: path, isOnlyWriter: true).commit(Array(text.utf8), syncs: false)
+            try AtomicFile(for: path).commit(Array(text.utf8), syncs: false)
         } catch { throw ReplicaError("\(path): \(error.reason)") }
     }
 
