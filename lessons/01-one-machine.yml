@@ -207,8 +207,8 @@ question:
     - text: {en: The same swarm is running as before, ko: 전과 똑같은 스웜}
       right: true
       reply:
-        en: Correct. A manager saves the swarm's state to disk and restores it at startup.
-        ko: 맞습니다. 매니저가 아는 것은 디스크에 있고, 켜지면 거기서부터 알아서 이어 갑니다.
+        en: A manager saves the swarm's state to disk and restores it at startup.
+        ko: 매니저가 아는 것은 디스크에 있고, 켜지면 거기서부터 알아서 이어 갑니다.
   then:
     - ":fault kill node1"
     - wait 30s

@@ -207,8 +207,8 @@ question:
     - text: {en: Three, ko: 세 개}
       right: true
       reply:
-        en: Correct. Two replicas are missing, so Swarm starts two.
-        ko: 맞습니다. 둘이 모자라니 둘을 새로 띄웁니다.
+        en: Two replicas are missing, so Swarm starts two.
+        ko: 둘이 모자라니 둘을 새로 띄웁니다.
     - text: {en: Five, ko: 다섯 개}
       reply:
         en: Swarm only replaces missing replicas. It does not start more than the desired number.

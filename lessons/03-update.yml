@@ -363,8 +363,8 @@ question:
     - text: {en: Two replicas of 1.0, ko: 1.0 둘}
       right: true
       reply:
-        en: Correct. Swarm stopped one replica, its replacement cannot start, and the update pauses.
-        ko: 맞습니다. 하나를 멈춰 자리를 냈는데 후임이 뜨지 못하니, 업데이트가 거기서 멈춥니다.
+        en: Swarm stopped one replica, its replacement cannot start, and the update pauses.
+        ko: 하나를 멈춰 자리를 냈는데 후임이 뜨지 못하니, 업데이트가 거기서 멈춥니다.
   then:
     - docker service update --detach --image diamol/ch12-timecheck:3.0 timecheck
   outcome:

@@ -245,8 +245,8 @@ question:
     - text: {en: "One, the same address as before", ko: "한 개, 전과 같은 주소"}
       right: true
       reply:
-        en: Correct. The virtual IP stays the same as replicas come and go, so clients are not affected.
-        ko: 맞습니다. 그 뒤에서 레플리카가 늘고 줄어도, 이름을 쓰는 쪽은 모릅니다.
+        en: The virtual IP stays the same as replicas come and go, so clients are not affected.
+        ko: 그 뒤에서 레플리카가 늘고 줄어도, 이름을 쓰는 쪽은 모릅니다.
   then:
     - docker service scale --detach iotd=6
   outcome:

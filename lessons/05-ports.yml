@@ -299,8 +299,8 @@ question:
     - text: {en: Only the gallery, ko: 갤러리만}
       right: true
       reply:
-        en: Correct. The routing mesh forwards the request to another node, but a host-mode port does not.
-        ko: 맞습니다. 인그레스는 손님을 다른 노드로 넘겨 주지만, 호스트 모드 포트는 넘겨줄 데가 없습니다.
+        en: The routing mesh forwards the request to another node, but a host-mode port does not.
+        ko: 인그레스는 손님을 다른 노드로 넘겨 주지만, 호스트 모드 포트는 넘겨줄 데가 없습니다.
     - text: {en: Neither, ko: 아무도}
       reply:
         en: The node runs no containers, but it is still in the swarm and listens on port 8010.

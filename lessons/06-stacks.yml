@@ -335,8 +335,8 @@ question:
     - text: {en: Three, ko: 세 개}
       right: true
       reply:
-        en: Correct. The file defines the desired state, so deploying it reverts the manual change.
-        ko: 맞습니다. 파일에 적힌 대로 되어야 하니, 손으로 바꾼 것은 바로잡을 차이일 뿐입니다.
+        en: The file defines the desired state, so deploying it reverts the manual change.
+        ko: 파일에 적힌 대로 되어야 하니, 손으로 바꾼 것은 바로잡을 차이일 뿐입니다.
     - text: {en: "Nine, because three are added", ko: "아홉 개. 세 개가 더 뜨니까"}
       reply:
         en: The file sets the total number of replicas, not a number to add.

@@ -451,8 +451,8 @@ question:
     - text: {en: It goes down, ko: 페이지가 꺼집니다.}
       right: true
       reply:
-        en: Correct. The old container stops, and the new one cannot start without its config.
-        ko: 맞습니다. 지금 컨테이너는 멈추는데, 새 컨테이너는 컨피그 객체가 없어서 시작하지 못합니다.
+        en: The old container stops, and the new one cannot start without its config.
+        ko: 지금 컨테이너는 멈추는데, 새 컨테이너는 컨피그 객체가 없어서 시작하지 못합니다.
   then:
     - docker service rollback --detach todo_todo-web
   outcome:

@@ -353,8 +353,8 @@ question:
     - text: {en: The old one, ko: 예전 비밀번호.}
       right: true
       reply:
-        en: Correct. `v4.yml` still refers to `todo-list-secret`, and a deployment makes the service match the file.
-        ko: 맞습니다. `v4.yml`에는 아직 `todo-list-secret`이라고 적혀 있고, 배포하면 서비스가 파일대로 바뀝니다.
+        en: "`v4.yml` still refers to `todo-list-secret`, and a deployment makes the service match the file."
+        ko: "`v4.yml`에는 아직 `todo-list-secret`이라고 적혀 있고, 배포하면 서비스가 파일대로 바뀝니다."
     - text: {en: Both, ko: 둘 다.}
       reply:
         en: A deployment does not merge with the current settings. It makes the service match the file.

@@ -322,8 +322,8 @@ question:
     - text: {en: It restarts on node3 with no data, ko: "node3에서 뜨는데, 데이터가 없습니다."}
       right: true
       reply:
-        en: Correct. The service looks healthy, but the to-do list is empty.
-        ko: 맞습니다. 상태는 전부 정상인데 할 일 목록은 텅 비어 있습니다.
+        en: The service looks healthy, but the to-do list is empty.
+        ko: 상태는 전부 정상인데 할 일 목록은 텅 비어 있습니다.
   then:
     - docker node update --label-add storage=raid node3
     - :fault kill node2

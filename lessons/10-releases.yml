@@ -97,14 +97,14 @@ steps:
         one. Find its `update_config`.
 
         Type `:edit stack.yml` to open it in your editor, change the image tag to `v2`, and save. Run
-        `:docker stack deploy -c stack.yml numbers` and confirm it. Then press `5` to watch the rolling update.
+        `:docker stack deploy -c stack.yml numbers` and confirm it. Then press `5` and Enter to watch.
       ko: |
         `numbers` 스택은 `stack.yml`로 배포했습니다. `:ls`로 파일 목록을,
         `:cat stack.yml`로 내용을 보고 `update_config`를 찾으세요.
 
         `:edit stack.yml`로 편집기를 열어 이미지 태그를 `v2`로 바꾸고 저장하세요.
-        `:docker stack deploy -c stack.yml numbers`를 실행하고 확인한 뒤 `5`를 눌러 롤링
-        업데이트를 지켜보세요.
+        `:docker stack deploy -c stack.yml numbers`를 실행하고 확인한 뒤 `5`와 엔터를 눌러
+        지켜보세요.
     goal:
       - tasks: 6
         service: numbers_numbers-api
@@ -156,10 +156,10 @@ steps:
     text:
       en: |
         `parallelism` sets how many replicas are replaced at once. Use `:edit stack.yml` to set it to `3`, and the
-        image tag to `v3`. Deploy again, and press `5`. How many replicas stay ready this time?
+        image tag to `v3`. Deploy again, and press `5` and Enter. How many replicas stay ready this time?
       ko: |
         `parallelism`은 한 번에 교체할 레플리카 수입니다. `:edit stack.yml`로 이 값을
-        `3`으로, 이미지 태그를 `v3`으로 바꾸세요. 다시 배포하고 `5`를 누르세요. 이번에는 레플리카 몇 개가 계속
+        `3`으로, 이미지 태그를 `v3`으로 바꾸세요. 다시 배포하고 `5`와 엔터를 누르세요. 이번에는 레플리카 몇 개가 계속
         응답할까요?
     goal:
       - service: numbers_numbers-api
@@ -223,10 +223,10 @@ steps:
     text:
       en: |
         `order` decides whether the old task stops before the new one starts. Set it to `start-first`, and the image
-        tag to `v4`. Deploy again, press `5`, and compare the number of ready replicas.
+        tag to `v4`. Deploy again, press `5` and Enter, and compare the number of ready replicas.
       ko: |
         `order`는 새 태스크를 시작하기 전에 이전 태스크를 멈출지 정합니다. 이 값을 `start-first`로,
-        이미지 태그를 `v4`로 바꾸세요. 다시 배포하고 `5`를 눌러 응답하는 레플리카 수를 비교하세요.
+        이미지 태그를 `v4`로 바꾸세요. 다시 배포하고 `5`와 엔터를 눌러 응답하는 레플리카 수를 비교하세요.
     goal:
       - service: numbers_numbers-api
         update-order: start-first
@@ -300,8 +300,8 @@ question:
     - text: {en: "One at a time, stopping the old task first", ko: "이전 태스크를 먼저 멈추면서 하나씩"}
       right: true
       reply:
-        en: "Correct. Settings that are missing from the file return to their defaults."
-        ko: "맞습니다. 파일에 없는 설정은 기본값으로 돌아갑니다."
+        en: "Settings that are missing from the file return to their defaults."
+        ko: "파일에 없는 설정은 기본값으로 돌아갑니다."
     - text: {en: "Not at all, because the settings are missing", ko: "설정이 없으므로 교체되지 않음"}
       reply:
         en: "Every update setting has a default, so none is required."

@@ -6,7 +6,7 @@ title:
 about:
   en: Let Swarm detect a broken release and roll it back quickly.
   ko: 스웜이 고장 난 릴리스를 감지해 빠르게 롤백하게 합니다.
-minutes: 10
+minutes: 15
 knows:
   - "docker stack deploy -c"
   - ":cat"
@@ -27,6 +27,7 @@ start:
             replicas: 6
             update_config:
               parallelism: 2
+              delay: 15s
               order: stop-first
               monitor: 30s
               failure_action: pause
@@ -47,6 +48,7 @@ start:
             replicas: 6
             update_config:
               parallelism: 2
+              delay: 15s
               order: stop-first
               monitor: 30s
               failure_action: pause
@@ -67,6 +69,7 @@ start:
             replicas: 6
             update_config:
               parallelism: 2
+              delay: 15s
               order: stop-first
               monitor: 30s
               failure_action: rollback
@@ -87,9 +90,32 @@ start:
             replicas: 6
             update_config:
               parallelism: 2
+              delay: 15s
               order: stop-first
               monitor: 30s
               failure_action: rollback
+            rollback_config:
+              parallelism: 6
+              order: start-first
+          healthcheck:
+            test: [CMD, dotnet, Utilities.HttpCheck.dll]
+            interval: 2s
+            retries: 2
+            start_period: 5s
+    solutions/4.yml: |
+      version: "3.7"
+      services:
+        numbers-api:
+          image: diamol/numbers-api:v5
+          deploy:
+            replicas: 6
+            update_config:
+              parallelism: 2
+              delay: 15s
+              order: stop-first
+              monitor: 30s
+              failure_action: rollback
+              max_failure_ratio: 0.4
             rollback_config:
               parallelism: 6
               order: start-first
@@ -107,9 +133,11 @@ start:
             replicas: 8
             update_config:
               parallelism: 2
+              delay: 15s
               order: stop-first
               monitor: 30s
               failure_action: rollback
+              max_failure_ratio: 0.4
             rollback_config:
               parallelism: 6
               order: start-first
@@ -123,18 +151,17 @@ steps:
   - name: fail
     text:
       en: |
-        Version 5 passed its tests, but it fails after a few requests. `failure_action` in `update_config` decides
-        what Swarm does then.
+        Version 5 fails after a few requests. `delay` in `update_config` is the time between two batches, and
+        `failure_action` decides what Swarm does after a failure.
 
         Use `:edit stack.yml` to change only the image tag, to `v5`. Run `:docker stack deploy -c stack.yml numbers`
-        and confirm it. Then press `5` and watch.
+        and confirm it. Then press `5` and Enter.
       ko: |
-        버전 5는 테스트를 통과했지만 요청을 몇 번 받으면 고장 납니다. 그때 스웜이 할 일은
-        `update_config`의 `failure_action`이 정합니다.
+        버전 5는 요청을 몇 번 받으면 고장 납니다. `update_config`의 `delay`는 배치 사이의 대기 시간이고,
+        `failure_action`은 실패했을 때 스웜이 할 일을 정합니다.
 
         `:edit stack.yml`로 이미지 태그만 `v5`로 바꾸세요.
-        `:docker stack deploy -c stack.yml numbers`를 실행하고 확인한 뒤 `5`를 누르고
-        지켜보세요.
+        `:docker stack deploy -c stack.yml numbers`를 실행하고 확인한 뒤 `5`와 엔터를 누르세요.
     goal:
       - service: numbers_numbers-api
         image: diamol/numbers-api:v5
@@ -184,11 +211,13 @@ steps:
         - <enter>
     explanation:
       en: |
-        A new task failed within the 30 seconds of `monitor`. With `pause`, the default, Swarm stops the update and
-        leaves the rest to you. The replicas that already have version 5 keep failing.
+        A new task failed within the 30 seconds of `monitor`. With `pause`, the default, Swarm stops the update. Two
+        replicas keep failing, and four still run version 3. Without `delay`, Swarm would have replaced all six before
+        the first one failed.
       ko: |
-        새 태스크가 `monitor`의 30초 안에 실패했습니다. 기본값인 `pause`에서는 스웜이 업데이트를 멈추고
-        나머지를 사람에게 맡깁니다. 이미 버전 5가 된 레플리카는 계속 실패합니다.
+        새 태스크가 `monitor`의 30초 안에 실패했습니다. 기본값인 `pause`에서는 스웜이 업데이트를 멈춥니다.
+        레플리카 두 개는 계속 실패하고, 네 개는 여전히 버전 3입니다. `delay`가 없었다면 첫 실패가 나기 전에
+        여섯 개가 모두 교체됐을 것입니다.
 
   - name: back
     text:
@@ -261,10 +290,10 @@ steps:
   - name: mend
     text:
       en: |
-        Release the broken version again. Change only the image tag to `v5`, and deploy once. Press `5`, and watch
-        what Swarm does this time.
+        Release the broken version again. Change only the image tag to `v5`, and deploy once. Press `5` and Enter, and
+        watch what Swarm does this time.
       ko: |
-        고장 난 버전을 다시 내보내세요. 이미지 태그만 `v5`로 바꾸고 한 번만 배포하세요. `5`를 누르고 이번에는
+        고장 난 버전을 다시 내보내세요. 이미지 태그만 `v5`로 바꾸고 한 번만 배포하세요. `5`와 엔터를 누르고 이번에는
         스웜이 어떻게 하는지 지켜보세요.
     goal:
       - all:
@@ -324,12 +353,69 @@ steps:
     explanation:
       en: |
         The first failed task made Swarm restore version 3. `rollback_config` has the same keys as `update_config`,
-        and here replaces all six replicas at once. Swarm uses the `rollback_config` of the spec that it restores, so
+        and here replaces the new replicas at once. Swarm uses the `rollback_config` of the spec that it restores, so
         add it before you need it.
       ko: |
         태스크 하나가 실패하자 스웜이 버전 3을 복원했습니다. `rollback_config`의 키는
-        `update_config`와 같고, 여기서는 여섯 개를 한꺼번에 교체합니다. 스웜은 복원할 정의의
+        `update_config`와 같고, 여기서는 새 레플리카를 한꺼번에 교체합니다. 스웜은 복원할 정의의
         `rollback_config`를 따르므로 미리 넣어 두세요.
+
+  - name: tolerate
+    text:
+      en: |
+        `max_failure_ratio` is the share of the tasks that may fail before Swarm acts. The default is 0. Add
+        `max_failure_ratio: 0.4` to `update_config`, keep the tag `v5`, and deploy. Press `5` and Enter.
+      ko: |
+        `max_failure_ratio`는 스웜이 조치하기 전까지 실패해도 되는 태스크의 비율이며 기본값은 0입니다.
+        `update_config`에 `max_failure_ratio: 0.4`를 넣고 태그는 `v5` 그대로 배포한 뒤 `5`와 엔터를 누르세요.
+    goal:
+      - all:
+          - {tasks: ">= 3", image: "diamol/numbers-api:v3", state: running, since-begin: new}
+          - {service: numbers_numbers-api, update: rollback_completed}
+        say: {en: Swarm rolls back only after the second batch, ko: 스웜이 두 번째 배치 뒤에야 롤백}
+      - tasks: 6
+        service: numbers_numbers-api
+        image: diamol/numbers-api:v3
+        state: running
+        say: {en: six replicas run version 3, ko: 레플리카 여섯 개가 버전 3 실행}
+      - not: [{service: numbers_numbers-api, since-begin: new}]
+        say: {en: the service is not recreated, ko: 서비스를 다시 만들지 않음}
+    wrong:
+      - when:
+          - any:
+              - not: [{service: numbers_numbers-api}]
+              - {service: numbers_numbers-api, since-begin: new}
+        say:
+          en: |
+            You removed the service, which causes downtime. A rolling update changes the running service instead.
+            Restart the step with `F2`, then `a`.
+          ko: |
+            서비스를 지우면 중단이 생깁니다. 롤링 업데이트는 실행 중인 서비스를 바꿉니다. `F2`와 `a`를 차례로
+            눌러 단계를 다시 시작하세요.
+        try:
+          - docker stack rm numbers
+    hints:
+      - en: "Indent the new line like `failure_action`. If Swarm rolls back after the first batch, correct it and deploy again."
+        ko: "새 줄은 `failure_action`과 같은 깊이로 들여 쓰세요. 첫 배치 뒤에 롤백되면 고쳐서 다시 배포하세요."
+      - en: "`:cat solutions/4.yml` shows the finished file. Deploy yours with `:docker stack deploy -c stack.yml numbers`."
+        ko: "완성된 파일은 `:cat solutions/4.yml`로 볼 수 있습니다. 배포는 `:docker stack deploy -c stack.yml numbers`입니다."
+    solution:
+      docker:
+        - cat solutions/4.yml > stack.yml
+        - docker stack deploy -c stack.yml numbers
+        - wait 40s
+      keys:
+        - ":cat solutions/4.yml > stack.yml<enter>"
+        - ":docker stack deploy -c stack.yml numbers<enter>"
+        - <enter>
+        - <enter>
+    explanation:
+      en: |
+        Two failures of six are below 0.4, so Swarm continued with the next batch. The third failure exceeded the
+        ratio. A ratio lets a large update survive one bad node, but a bad release reaches more replicas.
+      ko: |
+        여섯 개 중 두 개의 실패는 0.4보다 작아서 스웜이 다음 배치로 넘어갔고, 세 번째 실패에서 비율을 넘었습니다.
+        비율을 두면 큰 업데이트가 불량 노드 하나를 견디지만, 고장 난 릴리스가 더 많은 레플리카에 퍼집니다.
 
 question:
   text:
@@ -351,8 +437,8 @@ question:
     - text: {en: "Six replicas of version 3", ko: "버전 3 레플리카 여섯 개"}
       right: true
       reply:
-        en: "Correct. Version 5 fails again, and the rollback undoes the whole deployment."
-        ko: "맞습니다. 버전 5가 다시 실패하고, 롤백이 배포 전체를 취소합니다."
+        en: "Version 5 fails again, and the rollback undoes the whole deployment."
+        ko: "버전 5가 다시 실패하고, 롤백이 배포 전체를 취소합니다."
   then:
     - docker stack deploy -c solutions/question.yml numbers
   outcome:

@@ -638,8 +638,8 @@ question:
     - text: {en: More than ten, ko: 열 개보다 많이}
       right: true
       reply:
-        en: Correct. `node4` starts replacements, while the tasks on `node5` keep running.
-        ko: 맞습니다. `node4`는 새로 띄우고, `node5`에 있던 것은 아무것도 모른 채 계속 돕니다.
+        en: "`node4` starts replacements, while the tasks on `node5` keep running."
+        ko: "`node4`는 새로 띄우고, `node5`에 있던 것은 아무것도 모른 채 계속 돕니다."
   then:
     - :fault isolate node5
   outcome:

@@ -143,7 +143,7 @@ question:
       reply: {en: Swarm creates every task from the current spec., ko: 스웜은 모든 태스크를 현재 정의로 만듭니다.}
     - text: {en: The new release, ko: 새 릴리스}
       right: true
-      reply: {en: Correct. The canary is the current spec., ko: 맞습니다. 카나리가 현재 정의입니다.}
+      reply: {en: The canary is the current spec., ko: 카나리가 현재 정의입니다.}
   then:
     - docker service update --detach --update-delay 720h --image shop/api:1 api
     - wait 10s

@@ -111,7 +111,7 @@ question:
   answers:
     - text: {en: The old version, ko: 이전 버전}
       right: true
-      reply: {en: Correct. The old task keeps running., ko: 맞습니다. 이전 태스크가 계속 실행됩니다.}
+      reply: {en: The old task keeps running., ko: 이전 태스크가 계속 실행됩니다.}
     - text: {en: Errors, ko: 오류}
       reply: {en: That happens with stop-first., ko: 그것은 stop-first에서 일어나는 일입니다.}
   then: [docker service update --detach --update-order start-first --image shop/web:4 web]

@@ -134,8 +134,8 @@ question:
     - text: {en: Four, ko: 네 개}
       right: true
       reply:
-        en: Correct. Swarm stops one task, starts its replacement, and then moves to the next.
-        ko: 맞습니다. 하나가 멈추고 그 자리에 새것이 뜨면 다음 차례입니다.
+        en: Swarm stops one task, starts its replacement, and then moves to the next.
+        ko: 하나가 멈추고 그 자리에 새것이 뜨면 다음 차례입니다.
     - text: {en: "None, for a moment", ko: 잠깐은 하나도 없습니다}
       reply:
         en: That happens only if you replace all replicas at once with `--update-parallelism 0`. The default is one at a time.

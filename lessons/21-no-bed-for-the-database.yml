@@ -165,8 +165,8 @@ question:
     - text: {en: The extra reports stay pending, ko: 늦게 온 리포트가 기다립니다}
       right: true
       reply:
-        en: Correct. They stay pending until enough memory is available.
-        ko: 맞습니다. 누가 자리를 낼 때까지 기다립니다.
+        en: They stay pending until enough memory is available.
+        ko: 누가 자리를 낼 때까지 기다립니다.
   then:
     - docker service scale --detach reports=10
     - wait 10s

@@ -155,8 +155,8 @@ question:
     - text: {en: More than 10 of 10, ko: 10개보다 많다고 합니다}
       right: true
       reply:
-        en: Correct. The count includes both the replacements and the unreachable tasks, which were never reported as stopped.
-        ko: 맞습니다. 새로 띄운 것도 세고, 끝났다는 소식이 없는 저쪽 것도 셉니다.
+        en: The count includes both the replacements and the unreachable tasks, which were never reported as stopped.
+        ko: 새로 띄운 것도 세고, 끝났다는 소식이 없는 저쪽 것도 셉니다.
   then:
     - ":fault partition dc1 dc2"
     - wait 40s

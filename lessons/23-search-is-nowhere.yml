@@ -188,8 +188,8 @@ question:
     - text: {en: "It is stopped, and its replacement stays pending", ko: "멈추고, 기다립니다"}
       right: true
       reply:
-        en: Correct. The node no longer satisfies the constraint, and neither does any other node.
-        ko: 맞습니다. 노드가 더는 조건에 안 맞으니 나가야 하고, 맞는 노드가 달리 없습니다.
+        en: The node no longer satisfies the constraint, and neither does any other node.
+        ko: 노드가 더는 조건에 안 맞으니 나가야 하고, 맞는 노드가 달리 없습니다.
     - text: {en: It moves to another node, ko: 다른 노드로 옮깁니다}
       reply:
         en: That would happen only if another node had the label.

@@ -166,8 +166,8 @@ question:
     - text: {en: The shop goes down, ko: 쇼핑몰이 멈춥니다}
       right: true
       reply:
-        en: Correct. The current task stops, and its replacement cannot start without the old secret.
-        ko: 맞습니다. 지금 태스크는 끝나고, 옛 태스크는 비밀 값이 없어 뜨지 못합니다.
+        en: The current task stops, and its replacement cannot start without the old secret.
+        ko: 지금 태스크는 끝나고, 옛 태스크는 비밀 값이 없어 뜨지 못합니다.
   then:
     - docker secret rm db-password-1
     - wait 10s

@@ -154,8 +154,8 @@ question:
     - text: {en: It continues after a short pause, ko: 잠깐 멈칫하고 계속 갑니다}
       right: true
       reply:
-        en: Correct. Two of three managers are a majority, and they elect a new leader if necessary.
-        ko: 맞습니다. 셋 중 둘이면 과반수이고, 리더가 없어졌으면 새로 뽑습니다.
+        en: Two of three managers are a majority, and they elect a new leader if necessary.
+        ko: 셋 중 둘이면 과반수이고, 리더가 없어졌으면 새로 뽑습니다.
     - text: {en: The two remaining managers cannot agree, ko: 둘이 남아서 결론을 못 냅니다}
       reply:
         en: Both managers must agree, and they do. The quorum is lost only if another one fails.

@@ -160,8 +160,8 @@ question:
     - text: {en: Swarm restarts it automatically, ko: 스웜이 띄웁니다}
       right: true
       reply:
-        en: Correct. The pending task has the current spec version, so Swarm retries it whenever a node changes.
-        ko: 맞습니다. 기다리는 태스크가 최신 정의로 만든 것이라서, 노드가 바뀔 때마다 다시 배치해 봅니다.
+        en: The pending task has the current spec version, so Swarm retries it whenever a node changes.
+        ko: 기다리는 태스크가 최신 정의로 만든 것이라서, 노드가 바뀔 때마다 다시 배치해 봅니다.
     - text: {en: It moves to another node, ko: "다른 노드로 옮겨 갑니다"}
       reply:
         en: It cannot move, because its constraint requires `node4`.

@@ -166,8 +166,8 @@ question:
     - text: {en: One, ko: 한 개}
       right: true
       reply:
-        en: Correct. The task fails and is not restarted.
-        ko: 맞습니다. 한 번 실패하고 끝입니다.
+        en: The task fails and is not restarted.
+        ko: 한 번 실패하고 끝입니다.
     - text: {en: Four, ko: 네 개}
       reply:
         en: That was the result of three restart attempts. With `none`, tasks are never restarted.

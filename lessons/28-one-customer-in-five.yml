@@ -160,8 +160,8 @@ question:
     - text: {en: "The service is created, but its task stays pending", ko: "만들어지고, 기다립니다"}
       right: true
       reply:
-        en: Correct. The command succeeds, and the task shows why it is pending.
-        ko: 맞습니다. 오류도 없습니다. 이유가 어디에 적히는지는 이제 알고 있습니다.
+        en: The command succeeds, and the task shows why it is pending.
+        ko: 오류도 없습니다. 이유가 어디에 적히는지는 이제 알고 있습니다.
     - text: {en: The service takes the port from one proxy task, ko: 프록시 하나의 포트를 빼앗습니다}
       reply:
         en: A task keeps its port until it stops.

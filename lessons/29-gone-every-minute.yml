@@ -148,8 +148,8 @@ question:
         ko: 그 이전 버전
       right: true
       reply:
-        en: Correct. The first failure occurs within the two minutes and triggers a rollback.
-        ko: 맞습니다. 2분 안에 첫 실패가 나고, 업데이트가 스스로 되돌아갑니다.
+        en: The first failure occurs within the two minutes and triggers a rollback.
+        ko: 2분 안에 첫 실패가 나고, 업데이트가 스스로 되돌아갑니다.
     - text:
         en: Nothing, because the update is paused
         ko: 업데이트가 멈춰서 아무것도 안 돕니다

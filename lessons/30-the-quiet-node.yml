@@ -136,8 +136,8 @@ question:
     - text: {en: An agent task, ko: 에이전트 하나}
       right: true
       reply:
-        en: Correct. The agent starts immediately. `web` already has all its replicas, so it does not change.
-        ko: 맞습니다. 바로 뜹니다. `web`은 모자란 것이 없으니 그대로 있습니다.
+        en: The agent starts immediately. `web` already has all its replicas, so it does not change.
+        ko: 바로 뜹니다. `web`은 모자란 것이 없으니 그대로 있습니다.
     - text: {en: An agent task and a web task, ko: 에이전트 하나와 web 하나}
       reply:
         en: That would be balanced, but Swarm does not move running tasks.

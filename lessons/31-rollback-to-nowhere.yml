@@ -141,8 +141,8 @@ question:
     - text: {en: "2.0", ko: "2.0"}
       right: true
       reply:
-        en: Correct. The last change was the restart, and the service already ran 2.0 before that.
-        ko: 맞습니다. 마지막 변경은 재시작이었고, 그 앞도 이미 2.0이었습니다.
+        en: The last change was the restart, and the service already ran 2.0 before that.
+        ko: 마지막 변경은 재시작이었고, 그 앞도 이미 2.0이었습니다.
     - text: {en: "v2.0, which does not exist", ko: "없는 태그인 v2.0"}
       reply:
         en: That was the previous spec until the restart overwrote it.

@@ -198,8 +198,8 @@ question:
     - text: {en: One, ko: 한 개}
       right: true
       reply:
-        en: Correct. The address is the service's virtual IP, which balances requests across all six replicas.
-        ko: 맞습니다. 서비스의 주소 하나를 받고, 요청은 그 뒤에서 여섯 개로 나뉩니다.
+        en: The address is the service's virtual IP, which balances requests across all six replicas.
+        ko: 서비스의 주소 하나를 받고, 요청은 그 뒤에서 여섯 개로 나뉩니다.
     - text: {en: "Two, one for each network", ko: "두 개, 네트워크마다 하나"}
       reply:
         en: The service has an address on each network, but a client only gets the address on the network they share.

@@ -144,8 +144,8 @@ question:
     - text: {en: "It does not restart, and the service looks healthy", ko: "안 뜨는데, 빨간 것도 없습니다"}
       right: true
       reply:
-        en: Correct. The service counts only eligible nodes, so it shows 4/4.
-        ko: 맞습니다. 서비스는 쓸 수 있는 노드만 세고 4/4라고 합니다.
+        en: The service counts only eligible nodes, so it shows 4/4.
+        ko: 서비스는 쓸 수 있는 노드만 세고 4/4라고 합니다.
     - text: {en: It moves to another node, ko: 다른 노드로 옮깁니다}
       reply:
         en: Every other node already has a task, and a global service runs only one per node.

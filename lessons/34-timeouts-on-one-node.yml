@@ -102,8 +102,8 @@ question:
     - text: {en: Ready, ko: 준비됨}
       right: true
       reply:
-        en: Correct. The status depends only on the heartbeats that the node sends to a manager.
-        ko: 맞습니다. 상태는 노드가 매니저에게 보내는 하트비트에만 달려 있습니다.
+        en: The status depends only on the heartbeats that the node sends to a manager.
+        ko: 상태는 노드가 매니저에게 보내는 하트비트에만 달려 있습니다.
     - text: {en: Down, ko: 다운}
       reply:
         en: A node is down only if its heartbeats stop. They use TCP port 2377, which is open.

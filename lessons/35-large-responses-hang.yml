@@ -110,8 +110,8 @@ question:
     - text: {en: "1500, the default", ko: "1500, 기본값"}
       right: true
       reply:
-        en: Correct. Each overlay network needs the option.
-        ko: 맞습니다. 오버레이 네트워크마다 옵션이 필요합니다.
+        en: Each overlay network needs the option.
+        ko: 오버레이 네트워크마다 옵션이 필요합니다.
   then:
     - docker network create --driver overlay other-net
   outcome:

@@ -83,8 +83,8 @@ question:
     - text: {en: Only edge, ko: edge만}
       right: true
       reply:
-        en: Correct. A global service gets a task on every active node.
-        ko: 맞습니다. 글로벌 서비스는 활성 노드마다 태스크를 하나씩 실행합니다.
+        en: A global service gets a task on every active node.
+        ko: 글로벌 서비스는 활성 노드마다 태스크를 하나씩 실행합니다.
     - text: {en: Both services, ko: 두 서비스 모두}
       reply:
         en: Swarm does not move running replicas back.

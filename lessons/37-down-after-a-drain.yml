@@ -87,8 +87,8 @@ question:
     - text: {en: It stays pending., ko: 대기 상태로 남습니다.}
       right: true
       reply:
-        en: Correct. The task waits until its node is active again.
-        ko: 맞습니다. 태스크는 노드가 다시 활성화될 때까지 기다립니다.
+        en: The task waits until its node is active again.
+        ko: 태스크는 노드가 다시 활성화될 때까지 기다립니다.
   then:
     - docker node update --availability drain node3
   outcome:

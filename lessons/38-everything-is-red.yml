@@ -101,8 +101,8 @@ question:
     - text: {en: "api, auth and cart", ko: "api, auth, cart"}
       right: true
       reply:
-        en: Correct. An outage also reaches the services that use the database indirectly.
-        ko: 맞습니다. 장애는 데이터베이스를 간접적으로 쓰는 서비스에도 번집니다.
+        en: An outage also reaches the services that use the database indirectly.
+        ko: 장애는 데이터베이스를 간접적으로 쓰는 서비스에도 번집니다.
   then:
     - docker service scale --detach postgres=0
   outcome:

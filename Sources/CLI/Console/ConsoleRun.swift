@@ -2,6 +2,7 @@ import Agents
 import ArgumentParser
 import Basics
 import Cells
+import Classroom
 import ClusterSession
 import ConfigFile
 import Console
@@ -35,6 +36,8 @@ struct ConsoleRun {
     var lessonServer: LessonServer?
     /// The class that the learner has joined.
     var seat: ClassSeat?
+    /// The learner whose cluster a trainer views.
+    var watched: (learner: String, directory: ClassDirectory)?
 
     init(options: ConsoleOptions) { self.options = options }
 
@@ -120,7 +123,9 @@ struct ConsoleRun {
     }
 
     /// Opens the console on external clusters or recordings, one tab for each session.
-    func open(_ sessions: [any ClusterSession], notes: [String] = []) async throws {
+    func open(_ sessions: [any ClusterSession], notes: [String] = [], address: String = "")
+        async throws
+    {
         guard let first = sessions.first else { return }
         if options.view.isPlain {
             let failure = await PlainRun(session: first).run()
@@ -133,6 +138,7 @@ struct ConsoleRun {
         var starts: [ConsoleStart] = []
         for session in sessions { starts.append(await start(session, on: screen)) }
         starts[0].notes += notes
+        starts[0] = followingLearner(starts[0], at: address)
         await run(starts, on: screen)
     }
 

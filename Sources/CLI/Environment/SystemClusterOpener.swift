@@ -40,7 +40,9 @@ struct SystemClusterOpener: ClusterOpener {
                 return .success(await run.start(try ReplayCommand.session(at: message), on: screen))
             default:
                 let session = try await EngineChoice(message).attachConsole()
-                return .success(await run.start(session, on: screen))
+                return .success(
+                    run.followingLearner(await run.start(session, on: screen), at: message)
+                )
             }
         } catch {
             return .failure(EngineError(status: 503, message: "\(error)"))

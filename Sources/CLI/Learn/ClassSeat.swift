@@ -31,12 +31,10 @@ struct ClassSeat: Sendable {
     /// The same class membership with a new socket name, for the next lesson.
     var next: ClassSeat { ClassSeat(directory: directory, name: name, link: link) }
 
-    /// Returns the listener that the trainer connects to.
-    ///
-    /// It is read-only for a remote trainer.
+    /// Returns the read-only listener that the trainer connects to.
     func listener() throws -> EngineServer.Listener {
         let address = try ServeAddress.parse("unix://\(directory.path)/\(socket)")
-        return EngineServer.Listener(address, isReadOnly: link != nil)
+        return EngineServer.Listener(address, isReadOnly: true)
     }
 
     func report(_ lesson: Lesson, reached step: Int) {

@@ -46,9 +46,10 @@ extension ConsoleRun {
             while let learner = try await choice(on: &board, of: directory) {
                 var run = self
                 run.options.view.readOnly.isSet = true
+                run.watched = (learner.name, directory)
                 do {
-                    let session = try await EngineChoice(directory.socket(of: learner)).attach()
-                    try await run.open([session])
+                    let socket = directory.socket(of: learner)
+                    try await run.open([try await EngineChoice(socket).attach()], address: socket)
                 } catch {
                     board.notice = "\(learner.name): \(error)"
                 }
@@ -58,6 +59,22 @@ extension ConsoleRun {
             throw error
         }
         await gate.stop()
+    }
+
+    /// Makes a tab with the watched learner's cluster follow them, because each lesson has its own socket.
+    func followingLearner(_ start: ConsoleStart, at address: String) -> ConsoleStart {
+        guard let (name, directory) = watched, address.hasPrefix(directory.path) else {
+            return start
+        }
+        var start = start
+        start.watch = { [watch = start.watch] post in
+            async let _ = watch(post)
+            while (try? await Task.sleep(for: .seconds(1))) != nil {
+                let socket = directory.present().first { $0.name == name }.map(directory.socket)
+                if let socket, socket != address { return post(.lesson(.moved(to: socket))) }
+            }
+        }
+        return start
     }
 
     /// Shows the class board until the trainer selects a learner.

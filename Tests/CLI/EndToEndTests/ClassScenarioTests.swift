@@ -74,6 +74,41 @@ extension EndToEndTests {
             #expect(try board.waitForEnd() == .exited(0))
         }
 
+        @Test
+        func `a trainer on the same machine cannot change a cluster, and follows its learner`()
+            throws
+        {
+            let (desk, home) = (try Home(), try Home())
+            let directory = desk.directory.appending(path: "class").path
+            let board = try Skep.start(["learn", "--class", directory], in: desk, size: .large)
+            try board.see("no learners yet")
+            let mina = try Skep.start(
+                ["learn", "5", "--join", directory, "--as", "mina"],
+                in: home
+            )
+            try board.see("mina", "ports, step 1 of")
+            let socket = try #require(
+                FileManager.default.contentsOfDirectory(atPath: directory).first {
+                    $0.hasSuffix(".sock")
+                }
+            )
+            let attempt = try Skep.output(
+                ["scale", "old-page=3", "-H", "unix://\(directory)/\(socket)"],
+                in: desk
+            )
+            #expect(attempt.text.contains("this endpoint is read-only"))
+
+            try board.type("<enter>")
+            try board.see("old-page", "1/1")
+            try mina.command("lesson releases")
+            try board.see("numbers_numbers-api", "6/6")
+            try mina.leave()
+            try board.command("q")
+            try board.see("no learners yet")
+            try board.type("q")
+            #expect(try board.waitForEnd() == .exited(0))
+        }
+
         @Test(arguments: [
             (["--join", "tcp://127.0.0.1:7"], "requires --code"),
             (["--join", "tcp://127.0.0.1:7", "--code", "abc"], "invalid --code"),

@@ -18,6 +18,7 @@ extension EndToEndTests {
             try skep.see("nosuch.yml", "no such file")
             try skep.command("edit stack.yml")
             try skep.see("saved to stack.yml")
+            try skep.see("image: diamol/numbers-api:v2")
             try skep.command("docker stack deploy -c stack.yml numbers")
             try skep.see("numbers-api:v1", "numbers-api:v2")
             try skep.leave()

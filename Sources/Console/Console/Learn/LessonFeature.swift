@@ -50,6 +50,7 @@ extension ConsoleModel {
         case .sent(let lesson, let step):
             toast("your trainer moved on to step \(step + 1)", .information)
             return [.tab(.attach("lesson:\(lesson):\(step)"))]
+        case .moved(let address): return [.tab(.exchange(address))]
         case .notJoined(let reason):
             lessons.notJoined = reason
             return []

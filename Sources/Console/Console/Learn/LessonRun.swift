@@ -31,6 +31,8 @@ package enum LessonMessage: Sendable {
     case begin(Lesson, step: Int)
     /// The trainer moved all learners to a step.
     case sent(lesson: String, step: Int)
+    /// The learner whom a trainer watches has opened another lesson, at this address.
+    case moved(to: String)
     /// Why the learner is not in the class, or `nil` after joining.
     case notJoined(LocalizedText?)
     /// A request completed, with the error if it failed.

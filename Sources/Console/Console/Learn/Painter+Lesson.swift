@@ -42,7 +42,13 @@ struct LessonStripText {
         case .answered(let number):
             guard let question = run.lesson.question else { return [] }
             let answer = question.answers[number]
-            return text(answer.reply, answer.isRight ? .ok : .warn) + text(question.explanation)
+            let reply =
+                answer.isRight
+                ? text(answer.reply, .ok, head: "Correct")
+                : text(answer.reply, .warn, head: "Incorrect")
+            let right = question.answers.filter { $0.isRight && !answer.isRight }
+            return reply + right.flatMap { text($0.text, .ok, head: "Correct answer") }
+                + text(question.explanation)
         case .finished:
             return [
                 Line(

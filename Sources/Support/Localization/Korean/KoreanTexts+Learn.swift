@@ -486,5 +486,11 @@ extension KoreanTexts {
             파일 내용 보기
         %@ is unchanged
             %@{은} 바뀌지 않았습니다
+        Correct
+            맞습니다
+        Incorrect
+            틀렸습니다
+        Correct answer
+            정답
         """#
 }

@@ -196,6 +196,14 @@ import Testing
         #expect(!live.driver.model.isLessonAtWork)
     }
 
+    @Test func `says that an answer is wrong, and names the right one`() throws {
+        var live = try Self.open()
+        try live.perform(.createService(Self.spec("web", replicas: 3)))
+        live.run(.seconds(20))
+        live.type("<f4><f4>1")
+        #expect(live.text.contains("Incorrect: You said nothing. Correct answer: all"))
+    }
+
     @Test func `takes a numbered answer to the final question and then plays the outcome`() throws {
         var live = try Self.open()
         try live.perform(.createService(Self.spec("web", replicas: 3)))
@@ -211,7 +219,7 @@ import Testing
         )
         #expect(live.text.contains("running the scenario …"))
         live.send(.lesson(.executed(.happen([.wait(.seconds(1))]), rejection: nil)))
-        #expect(live.text.contains("You said all."))
+        #expect(live.text.contains("Correct: You said all."))
         live.type("<f4>")
         #expect(live.text.contains("Lesson complete."))
         var second = Self.lesson
