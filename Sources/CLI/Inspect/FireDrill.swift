@@ -54,7 +54,7 @@ struct FireDrill {
             .init(key: "Status", value: .string(hasWeakness ? "failure" : "well")),
             .init(key: "AlreadyFailing", value: .strings(failing.names)),
         ]
-        if let text = failing.text { report.remarks.append(.init(text.english, .dim)) }
+        if let text = failing.text() { report.remarks.append(.init(text.english, .dim)) }
         if let text = NodeLoss.unjudgedMounts(in: snapshot.store) {
             report.remarks.append(.init(text.english, .dim))
         }

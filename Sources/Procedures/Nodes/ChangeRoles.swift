@@ -20,7 +20,8 @@ package struct ChangeRoles: Procedure {
     package func run(in context: RunContext) async throws -> Outcome {
         let (session, progress, nodes) = (context.session, context.progress, context.nodes)
         var found: [Node] = []
-        for name in names { found.append(try await nodes.node(called: name)) }
+        let verb = role == .manager ? "promote" : "demote"
+        for name in names { found.append(try await nodes.node(called: name, for: verb)) }
         found = found.filter { node in
             if node.spec.role != role { return true }
             progress.note("\(node.displayName) is already a \(role.rawValue)")

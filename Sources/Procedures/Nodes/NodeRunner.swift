@@ -19,8 +19,8 @@ package struct NodeRunner: Sendable {
     /// Looks up a node in the current snapshot.
     ///
     /// - Throws: an error if the name is unknown or ambiguous.
-    package func node(called name: String) async throws -> Node {
-        try NameResolver(changing: await session.snapshot(), progress).node(name)
+    package func node(called name: String, for verb: String = "") async throws -> Node {
+        try NameResolver(changing: await session.snapshot(), progress).node(name, for: verb)
     }
 
     /// - Throws: an error if `--accept` names an unknown service or node, which is probably a typo.

@@ -32,7 +32,7 @@ package struct ExpectedResult {
         verdict = (response.text.english, response.severity)
         let cluster = ClusterState(ClusterSnapshot(of: store, now: store.now), receivedAt: .now)
         failing = ExistingFailures(besides: forecast, in: cluster)
-        if let text = failing.text { progress?.note(text.english) }
+        if let text = failing.text() { progress?.note(text.english) }
     }
 
     /// Computes a forecast for a command that works without one.

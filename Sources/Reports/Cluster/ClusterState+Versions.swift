@@ -6,7 +6,7 @@ import SwarmStore
 
 extension StyleRole {
     /// The color of tasks that an update has yet to replace, on every screen.
-    package static let oldVersion = StyleRole.logD
+    package static let oldVersion = StyleRole.off
 }
 
 extension ClusterState {

@@ -50,6 +50,16 @@ package struct NameResolver {
         )
     }
 
+    /// Finds the node for a command, and points to `rollout` if it has that verb and the name is a service's.
+    package func node(_ text: String, for verb: String) throws(PromptError) -> Node {
+        if ["promote", "pause"].contains(verb), !isNode(text), store.service(named: text) != nil {
+            throw PromptError(
+                "\(text) is a service, and \(verb) takes a node; use rollout \(verb) \(text)"
+            )
+        }
+        return try node(text)
+    }
+
     /// Finds a node for an argument that may also name another kind of object.
     ///
     /// - Throws: An error if several nodes have the name, so that the caller does not match a

@@ -1,7 +1,7 @@
 import Basics
 package import ClusterSession
 package import Localization
-import Operations
+package import Operations
 import SwarmModel
 import SwarmStore
 
@@ -12,7 +12,6 @@ package struct ExistingFailures: Sendable {
     private let others: [String]
     /// The services whose failures likely follow from one that the change repairs.
     private let recovering: [String]
-    private let areUnaffected: Bool
 
     package init(besides forecast: Forecast? = nil, in cluster: ClusterState) {
         let returning = Set(
@@ -34,10 +33,6 @@ package struct ExistingFailures: Sendable {
         let recovering = untouched.isEmpty ? [] : Self.followers(of: repaired, in: cluster)
         self.recovering = recovering
         others = untouched.map(\.name).filter { !recovering.contains($0) }
-        let changed = forecast.map { Set($0.replicas.map(\.service)) }
-        // The repair of one service can also repair those that need it.
-
-        areUnaffected = repaired.isEmpty && changed?.isDisjoint(with: untouched.map(\.id)) == true
     }
 
     private static func followers(of causes: Set<ServiceID>, in cluster: ClusterState) -> [String] {
@@ -54,11 +49,11 @@ package struct ExistingFailures: Sendable {
         return followers.uniqued().filter { !names.contains($0) }
     }
 
-    package var text: LocalizedText? {
+    /// Leaves out the services that the warnings already name.
+    package func text(besides warnings: [Risk] = []) -> LocalizedText? {
+        let others = others.filter { name in !warnings.contains { $0.service == name } }
         let list = Amount.list(others, limit: 3)
-        let failing: LocalizedText =
-            areUnaffected
-            ? "Already failing, and not affected: \(list)" : "Already failing: \(list)"
+        let failing: LocalizedText = "Already failing: \(list)"
         if recovering.isEmpty { return others.isEmpty ? nil : failing }
         let likely: LocalizedText = "Likely to recover too: \(Amount.list(recovering, limit: 3))"
         return others.isEmpty ? likely : "\(likely); \(failing)"

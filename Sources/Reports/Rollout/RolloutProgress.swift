@@ -94,7 +94,9 @@ package struct RolloutProgress: Sendable {
         } else if limit == .hostPortInUse, startsFirst {
             settings.append("use stop-first")
         }
-        return settings.map { localized($0) }.joined(separator: ", ")
+        let last = settings.popLast().map(localized) ?? ""
+        let others = settings.map(localized).joined(separator: ", ")
+        return others.isEmpty ? last : localized("\(others), or \(last)")
     }
 
     /// The reason and the fixes for a stall on one line, or `nil` if the rollout is not stalled.

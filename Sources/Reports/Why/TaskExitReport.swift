@@ -161,6 +161,8 @@ extension TaskExitReport {
                 ? "\(name) was killed: it exceeded its memory limit of \(Amount.bytes(memoryLimit))"
                 : "\(name) was killed: its node ran out of memory"
         case .unhealthy: return "\(name) was stopped: its health check failed"
+        case .exit where task.mayHaveFailedHealthCheck:
+            return "\(name) exited with code 0, possibly after a failed health check"
         case .exit:
             let code = exitCode ?? 0
             guard let time else { return "\(name) exited with code \(code)" }

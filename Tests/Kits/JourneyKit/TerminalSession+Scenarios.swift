@@ -36,7 +36,7 @@ extension TerminalSession {
         // A script's keys can come so fast that the console takes them for stray text.
         let isStray = picture.contains("Typed text does not confirm")
         let acceptsRisk = button.hasSuffix(" anyway")
-        if isStray || acceptsRisk
+        if isStray || acceptsRisk || picture.isLit("[ Cancel ]")
             || !picture.contains("[ Cancel ]  [ \(button) ]")
         {
             for _ in 0..<4 where !picture.isLit("[ \(button) ]") {

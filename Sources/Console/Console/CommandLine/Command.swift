@@ -142,6 +142,12 @@ enum CommandRegistry {
         + SubcommandCommands.all
         + ConsoleCommands.all
 
+    /// The commands that only a simulated cluster runs.
+    static let simulationOnly: Set = [
+        "fault", "force-new-cluster", "heal", "join", "leave", "lookup", "open", "request",
+        "requests", "speed",
+    ]
+
     /// Joins the first two words of a line if they are the name of a command.
     static func joiningName(of typed: [String]) -> [String] {
         let name = typed.prefix(2).joined(separator: " ")

@@ -254,6 +254,12 @@ struct Dialog: Sendable {
         (focus, hasMoved, hasStrayText) = (.cancel, true, true)
     }
 
+    /// Highlights Cancel instead of a drain whose tasks cannot move, unless the user has chosen a button.
+    mutating func avoidBlockedDrain() {
+        guard case .safeDrain? = parts.first?.change, focus == .accept, !hasMoved else { return }
+        (focus, hasMoved) = (.cancel, true)
+    }
+
     /// In a lesson file, Enter presses docker's drain, and Tab leads to the one that moves tasks first.
     mutating func focusAsInLessons() {
         if case .drainNow? = contents.alternative, isReady { focus = .alternative }

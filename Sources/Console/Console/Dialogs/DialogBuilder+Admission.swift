@@ -14,7 +14,10 @@ extension DialogBuilder {
         guard contents.rejection == nil, let action = contents.action else { return contents }
         let plan = action.plan ?? ChangePlan(in: cluster.snapshot)
         contents.refusal = plan.refusals.first
-        for warning in plan.warnings {
+        // The refusal of a release already says what happens to the update.
+        let refused = contents.refusedRelease.flatMap { store.service(named: $0) }
+        let implied = refused.flatMap { ServiceRequest.updateWarning(for: $0) }
+        for warning in plan.warnings where warning.text != implied {
             contents.warn(warning.text, isWorst: warning.worstCase <= .dataLoss)
         }
         for refusal in plan.refusals {
@@ -22,7 +25,11 @@ extension DialogBuilder {
             if !contents.dangers.contains([DialogContent.warning(refusal.reason)]) {
                 contents.warn(refusal.reason, isWorst: refusal == plan.refusals.first)
             }
-            let isOffered = refusal.risk.cause == .data && !contents.offers.isEmpty
+            if refusal.risk.cause == .release, contents.offers.isEmpty {
+                contents.offers = offers(endingReleaseOf: refusal.risk.service)
+            }
+            let isOffered =
+                [.data, .release].contains(refusal.risk.cause) && !contents.offers.isEmpty
             if !isOffered, !contents.suggestions.contains(refusal.remedy) {
                 contents.suggestions.append(refusal.remedy)
             }
@@ -42,6 +49,23 @@ extension DialogBuilder {
         }
         if contents.needsAcceptance { contents.verb = "\(contents.verb) anyway" }
         return contents
+    }
+
+    /// Returns the buttons that end a service's unfinished release.
+    func offers(endingReleaseOf name: String?) -> [DialogOffer] {
+        guard let service = name.flatMap({ store.service(named: $0) }) else { return [] }
+        let isCanary = service.spec.canary != nil
+        guard isCanary || plan(.rollback(to: nil), of: service).draft.rejection == nil else {
+            return []
+        }
+        return [
+            DialogOffer(
+                verb: isCanary ? "Abort" : "Roll back",
+                explanation:
+                    "\(service.name) returns to its last good release. Repeat your change afterward.",
+                change: isCanary ? .abort(.service(service.id)) : .rollback(service.id)
+            )
+        ]
     }
 
     /// Returns the stacks whose files no longer describe a service after the change.
@@ -101,6 +125,9 @@ extension DialogBuilder {
 }
 
 extension DialogContent {
+    /// The service whose unfinished release is the main reason to refuse the change.
+    var refusedRelease: String? { refusal?.risk.cause == .release ? refusal?.risk.service : nil }
+
     /// Makes the dialog send a plan.
     mutating func use(_ plan: ChangePlan) {
         rejection = plan.draft.rejection

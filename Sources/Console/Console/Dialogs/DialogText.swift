@@ -38,6 +38,7 @@ struct DialogText {
         // A service that waits for its node is worse off than any that the forecast warns about.
         let areDangersWorse =
             contents?.awaitedNodes.isEmpty == false
+            || contents?.refusedRelease != nil
             || summary?.statesOutcome == false && contents?.needsAcceptance == true
         let position = areDangersWorse ? 0 : risks.count
         risks.insert(contentsOf: contents?.dangers ?? [], at: position)

@@ -19,7 +19,10 @@ struct DialogSummary {
     /// The warnings that the dialog's own text does not already explain.
     private var warnings: [Risk] {
         text.entry.warnings.filter {
-            ![.downtime, .outage, .pending].contains($0.cause)
+            if $0.cause == .update, let name = $0.service, name == contents?.refusedRelease {
+                return false
+            }
+            return ![.downtime, .outage, .pending].contains($0.cause)
                 || contents?.awaitedNodes[$0.service ?? ""] == nil
         }
     }

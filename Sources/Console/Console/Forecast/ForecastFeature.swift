@@ -109,6 +109,13 @@ extension ConsoleModel {
 
     fileprivate mutating func handle(_ id: ForecastID, _ result: Result<Forecast, EngineError>) {
         forecasts.requests.handle(id, result, in: cluster, at: now)
+        if case .dialog(var dialog) = layer,
+            shownForecast?.entry.warnings.contains(where: { $0.stopsChange || $0.cause == .failing }
+            ) == true
+        {
+            dialog.avoidBlockedDrain()
+            layer = .dialog(dialog)
+        }
         refreshText()
     }
 

@@ -124,7 +124,9 @@ struct ForecastText {
         return text.lines(width: width)
     }
 
-    var existingFailures: [Line] { entry.failing?.text.map { [Line($0, .dim)] } ?? [] }
+    var existingFailures: [Line] {
+        entry.failing?.text(besides: entry.warnings).map { [Line($0, .dim)] } ?? []
+    }
 
     private func write(_ loss: NodeLoss, losing nodes: [NodeID], into text: inout Description) {
         if !loss.texts.isEmpty { text.section("Weaknesses") }

@@ -16,8 +16,12 @@ struct HelpSearch {
     private(set) var commands: [Command] = []
     private(set) var actions: [Action] = []
 
-    init(_ query: String, keymap: Keymap) {
+    init(_ query: String, keymap: Keymap, hiding hidden: Set<String> = []) {
         self.query = query
+        defer {
+            terms.removeAll { hidden.contains($0.name) }
+            commands.removeAll { hidden.contains($0.name) }
+        }
         find(query, in: keymap)
         guard terms.isEmpty, commands.isEmpty, actions.isEmpty else { return }
         let known = CommandTerm.all.flatMap { [$0.name] + $0.synonyms }

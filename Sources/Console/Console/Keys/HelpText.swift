@@ -13,13 +13,14 @@ enum HelpText {
         commandsFirst: Bool,
         version: String,
         keymap: Keymap = .standard,
+        hiding hidden: Set<String> = [],
         width: Int = .max
     ) -> [Line] {
         // Wrapped lines are indented to the description column.
         let keys = keyLines(for: surface, keymap).flatMap {
             $0.wrapped(toWidth: width, indent: keyWidth + 2)
         }
-        let commands = commandLines.flatMap {
+        let commands = commandLines(hiding: hidden).flatMap {
             $0.wrapped(toWidth: width, indent: commandWidth + 2)
         }
         var lines = commandsFirst ? commands + [Line()] + keys : keys + [Line()] + commands
@@ -179,9 +180,9 @@ enum HelpText {
     /// The commands by task.
     ///
     /// Those without a term are about the console, which is the last topic.
-    private static var commandLines: [Line] {
+    private static func commandLines(hiding hidden: Set<String>) -> [Line] {
         var lines = [Line("Commands (press : first)", .title)]
-        var listed: Set<String> = []
+        var listed = hidden
         for topic in CommandTerm.topics {
             let rest = topic.title == CommandTerm.topics.last?.title ? CommandRegistry.all : []
             let commands = (topic.terms.compactMap(\.command) + rest).filter {

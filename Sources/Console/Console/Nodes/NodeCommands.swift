@@ -87,7 +87,7 @@ enum NodeCommands {
         Command("\(name) NODE", summary, docker: docker, arguments: [.node], counts: 1...1) {
             model,
             call throws(PromptError) in
-            let node = try model.resolver().node(call.word(0))
+            let node = try model.resolver().node(call.word(0), for: name)
             return try model.ask(change(node.id), call: call)
         }
     }

@@ -65,10 +65,32 @@ extension ConsoleModel {
                 cluster: cluster,
                 now: clusterNow,
                 probeRows: probe.run?.rows ?? 0,
+                favorsChart: hasCompactLesson(at: size) && !page.isPreview,
+                failureText: { lines(ofFailed: $0, in: cluster) },
                 verdict: { RolloutVerdict(of: page.subject, among: $0, in: self) },
                 in: content ?? layout.content
             )
         }
+    }
+
+    /// Returns a failed task's error and its last log lines.
+    private func lines(ofFailed task: SwarmTask, in cluster: ClusterState) -> [Line] {
+        let node = task.nodeID.map { cluster.nodeName($0).string } ?? "-"
+        let error = task.errorText ?? task.state.word
+        let head = Line("  ✗ \(task.id.short) on \(node): \(error)", .bad)
+        let stream = logs.rollout?.failure.flatMap { $0.task == task.id ? $0.stream : nil }
+        guard let buffer = stream.flatMap({ logs.buffers[$0] }), buffer.count > 0 else {
+            // Without log lines, a long error can use their rows.
+            return Array(
+                head.wrapped(toWidth: layout.logArea.columns, indent: 4).prefix(
+                    RolloutView.failureLines + 1
+                )
+            )
+        }
+        return [head]
+            + buffer.numbers.suffix(RolloutView.failureLines).map {
+                [Span("    │ ".safe, .bad), Span(buffer[$0].line.plainText)]
+            }
     }
 
     /// The services whose releases the current screen compares, in the present.

@@ -9,10 +9,14 @@ import SwarmStore
 
 extension Painter {
     mutating func drawRollout(_ page: RolloutPage, in rect: Rect) {
-        let title: Line = [Span("rollout ", .title), Span(name(of: page.subject), .accent)]
+        var title: Line = [Span("rollout ", .title), Span(name(of: page.subject), .accent)]
+        let view = model.rolloutView(of: page, in: rect)
+        if let view, view.rows.count < view.total {
+            title += Span(" · ".safe, .dim)
+            title += Span("\(view.rows.count) of \(view.total) slots shown", .dim)
+        }
         var area = drawFrame(rect, title: title, isFocused: !page.isPreview).inner
-        guard let view = model.rolloutView(of: page, in: rect)
-        else {
+        guard let view else {
             let kind = ClusterState.kindWord(of: page.subject)
             draw([Line("the \(word: kind) no longer exists", .dim)], in: &area)
             return
@@ -25,17 +29,7 @@ extension Painter {
             slotName($0.row.slot.slot, of: $0.progress, inStack: view.isStack)
         }
         let columns = RolloutColumns(width: view.layout.rows.columns, slots: names)
-        for (title, range) in columns.headings {
-            write(title.localized, range, .heading, in: view.layout.heading)
-        }
-        let phases: Line = [
-            Span("░ prepare ", .progress), Span("▒ start ", .accent), Span("█ monitor", .ok),
-        ]
-        var legend = view.layout.heading.columns(columns.timeline)
-        if legend.columns >= phases.text.width {
-            grid.fill(legend, role: .text, glyph: " ")
-            draw([phases], in: &legend)
-        }
+        drawHeading(of: view, columns)
         rowsBuilt += view.rows.count
         area = view.layout.rows
         for (index, (row, progress)) in view.rows.enumerated() {
@@ -47,14 +41,34 @@ extension Painter {
             if let period = view.period {
                 drawTimeline(of: row, progress, over: period, in: strip.columns(columns.timeline))
             }
-            if let (task, row) = view.failure, row == index {
-                draw(lines(ofFailed: task), in: &area)
-            }
+            if let failure = view.failure, failure.row == index { draw(failure.lines, in: &area) }
         }
         drawComparisons(of: view)
         drawProbe(of: view, columns)
         drawReadyGraph(of: view, columns)
         drawLogs(of: view, page)
+    }
+
+    /// The legend replaces the titles of the columns that it covers.
+    private mutating func drawHeading(of view: RolloutView, _ columns: RolloutColumns) {
+        var legend: Line = [
+            Span("─ old ", .oldVersion), Span("▂ prepare ", .progress), Span("▄ start ", .accent),
+            Span("▆ monitor ", .ok), Span("━ new ", .ok), Span("✗ failed ", .dim),
+        ]
+        if view.rows.contains(where: { $0.row.overlap(at: $0.progress.now) != nil }) {
+            legend += Span("═ both ", .accent)
+        }
+        if view.rows.contains(where: { !$0.row.stretches.allSatisfy(\.isSeen) }) {
+            legend += Span("┄ unseen ", .dim)
+        }
+        var area = view.layout.heading.splitLeft(columns.timeline.lowerBound).rest
+        while legend.width > area.columns + 1 { legend.spans.removeLast() }
+        if view.period == nil || columns.timeline.isEmpty { legend = Line() }
+        let covered = columns.timeline.lowerBound..<columns.timeline.lowerBound + legend.width
+        for (title, range) in columns.headings where !range.overlaps(covered) {
+            write(title.localized, range, .heading, in: view.layout.heading)
+        }
+        draw([legend], in: &area)
     }
 
     private func summary(of view: RolloutView, _ page: RolloutPage, in area: Rect) -> [Line] {
@@ -105,7 +119,7 @@ extension Painter {
         let (new, newRole) = glimpse(row.slot.new)
         write(new, columns.new, newRole, in: rect)
         let current =
-            row.slot.new?.isDead != false && row.slot.old?.state == .running
+            row.slot.new?.isDead != false && row.slot.runsOld
             ? row.slot.old : row.slot.new
         let node = (current?.node ?? row.slot.old?.node).map { name(of: .node($0)) }
         write(node ?? "", columns.node, .text, in: rect)
@@ -116,26 +130,6 @@ extension Painter {
         let prefix: SafeText = extra.map { "+" + glimpse(TaskSummary($0)).0 + " " } ?? ""
         write(prefix + status.safe, columns.state, role, in: rect)
         if !rect.isEmpty { drawTimes(row, columns.times, in: rect) }
-    }
-
-    /// Returns a failed task's error and its last log lines.
-    private func lines(ofFailed task: SwarmTask) -> [Line] {
-        let node = task.nodeID.map { name(of: .node($0)).string } ?? "-"
-        let error = task.status.error.isEmpty ? task.state.word : task.shownError
-        let head = Line("  ✗ \(task.id.short) on \(node): \(error)", .bad)
-        let stream = model.logs.rollout?.failure.flatMap { $0.task == task.id ? $0.stream : nil }
-        guard let buffer = stream.flatMap({ model.logs.buffers[$0] }), buffer.count > 0 else {
-            // Without log lines, a long error can use their rows.
-            return Array(
-                head.wrapped(toWidth: layout.logArea.columns, indent: 4).prefix(
-                    RolloutView.failureLines + 1
-                )
-            )
-        }
-        return [head]
-            + buffer.numbers.suffix(RolloutView.failureLines).map {
-                [Span("    │ ".safe, .bad), Span(buffer[$0].line.plainText)]
-            }
     }
 
     private mutating func drawLogs(of view: RolloutView, _ page: RolloutPage) {
@@ -156,6 +150,7 @@ extension Painter {
     private func glimpse(_ task: TaskSummary?) -> (SafeText, StyleRole) {
         guard let task else { return ("-", .off) }
         let id = SafeText(sanitizing: String(task.id.short.prefix(5)))
+        if task.isCutOff, !task.isDead { return (id + " ?", .unknown) }
         if !task.isDead, task.desired > .running { return (id + " ◌", .off) }
         let symbol: SafeText =
             switch task.state {
@@ -207,6 +202,8 @@ extension Painter {
             )
         case .working(.assign): return ("assigning", .progress)
         case .working(.prepare): return ("preparing", .progress)
+        case .working(.start) where row.slot.runsOld:
+            return ("starting, old task still runs", .progress)
         case .working(.start): return ("starting, not healthy yet", .progress)
         case .working(.watch): return ("monitoring", .progress)
         case .watched(let left): return ("monitoring, \(Age.tenths(left))s left", .ok)

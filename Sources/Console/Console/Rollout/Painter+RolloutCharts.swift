@@ -8,6 +8,8 @@ import SwarmModel
 
 // The timeline of the slots and the graph of ready replicas, which share one time axis.
 extension Painter {
+    private static let partialBlocks = Array("▁▂▃▄▅▆▇")
+
     /// Draws when the slot's old task ran, and the phases of its new task.
     mutating func drawTimeline(
         of row: RolloutRow,
@@ -31,16 +33,14 @@ extension Painter {
             )
         }
         fill(period.lowerBound, period.upperBound, "·", .border)
-        let oldEnd = row.slot.old.flatMap {
-            $0.state == .running ? progress.now : ($0.hadStarted ? $0.milestones.ended : nil)
-        }
+        let oldEnd = row.oldEnd(at: progress.now)
         if let old = row.slot.old, progress.replacesFailedRelease,
             old.createdAt >= period.lowerBound
         {
-            fill(period.lowerBound, old.createdAt, "━", .ok)
-            fill(old.createdAt, oldEnd ?? old.milestones.ended ?? progress.now, "━", .bad)
+            fill(period.lowerBound, old.createdAt, "─", .oldVersion)
+            fill(old.createdAt, oldEnd ?? old.milestones.ended ?? progress.now, "─", .bad)
         } else if let oldEnd {
-            fill(period.lowerBound, oldEnd, "━", .oldVersion)
+            fill(period.lowerBound, oldEnd, "─", .oldVersion)
         }
         func markFailure(at moment: Moment) {
             grid.write(
@@ -72,6 +72,9 @@ extension Painter {
         }
         if new.state == .running {
             fill(row.state == .kept ? period.lowerBound : moment, progress.now, "━", .ok)
+        }
+        if let both = row.overlap(at: progress.now) {
+            fill(both.lowerBound, both.upperBound, "═", .accent)
         }
         if case .failed = row.state { markFailure(at: new.milestones.ended ?? moment) }
     }
@@ -116,6 +119,14 @@ extension Painter {
             let new =
                 count.old > 0 && total > 1 ? min(total - 1, height(count.new)) : height(count.new)
             grid.fill(bar.splitBottom(new).bottom, role: .ok, glyph: "█")
+            // A partial block lets a graph of two rows show every replica.
+            if case let eighths = 8 * count.total * plot.rows / highest - 8 * total, eighths > 0 {
+                grid.fill(
+                    bar.splitBottom(total).rest.splitBottom(1).bottom,
+                    role: count.old > 0 ? oldRole : .ok,
+                    glyph: Self.partialBlocks[eighths - 1]
+                )
+            }
         }
         grid.fill(
             area.columns(max(0, columns.timeline.lowerBound - 1)..<columns.timeline.lowerBound),

@@ -51,21 +51,20 @@ struct RolloutColumns {
         return list.filter { !$0.1.isEmpty }
     }
 
+    /// No symbol fills its cell, so that the bars of neighboring slots do not merge.
     static func pattern(_ stretch: RolloutRow.PhaseInterval) -> SafeText {
-        guard stretch.isSeen else { return "─" }
+        guard stretch.isSeen else { return "┄" }
         return switch stretch.phases.lowerBound {
-        case .assign: "-"
-        case .prepare: "░"
-        case .start: "▒"
-        case .watch: "█"
+        case .assign, .prepare: "▂"
+        case .start: "▄"
+        case .watch: "▆"
         }
     }
 
     static func role(_ stretch: RolloutRow.PhaseInterval) -> StyleRole {
         guard stretch.isSeen else { return .dim }
         return switch stretch.phases.lowerBound {
-        case .assign: .dim
-        case .prepare: .progress
+        case .assign, .prepare: .progress
         case .start: .accent
         case .watch: .ok
         }

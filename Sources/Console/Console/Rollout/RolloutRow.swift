@@ -54,6 +54,21 @@ struct RolloutRow: Sendable {
             state == .kept ? [] : slot.new.map { Self.stretches(of: $0, reading: reading) } ?? []
     }
 
+    /// The period in which the containers of the old and the new task both ran.
+    func overlap(at now: Moment) -> Range<Moment>? {
+        guard state != .kept, let oldEnd = oldEnd(at: now), let new = slot.new?.milestones,
+            let start = new.starting ?? new.running
+        else { return nil }
+        let end = min(oldEnd, new.ended ?? now)
+        return start < end ? start..<end : nil
+    }
+
+    /// The time up to which the old task ran, or `nil` if it never did or was lost with its node.
+    func oldEnd(at now: Moment) -> Moment? {
+        if slot.runsOld { return now }
+        return slot.old?.hadStarted == true ? slot.old?.milestones.ended : nil
+    }
+
     private static func state(of slot: SlotProgress, reading: RolloutProgress) -> State {
         guard let new = slot.new else { return .untouched }
         if new.isStranded, new.state < .running {

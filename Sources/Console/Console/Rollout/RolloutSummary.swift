@@ -57,7 +57,7 @@ struct RolloutSummary {
         let full = up * width / total
         let half = min(width - full, (working * width + total - 1) / total)
         return [
-            Span(SafeText("█").repeated(full), .ok), Span(SafeText("▒").repeated(half), .progress),
+            Span(SafeText("▆").repeated(full), .ok), Span(SafeText("▃").repeated(half), .progress),
             Span(SafeText("·").repeated(width - full - half), .dim),
         ]
     }

@@ -110,14 +110,16 @@ struct RolloutVerdict {
         }
         line += Span("  " + images, .accent)
         let counts = diagnosis.counts
+        // Tasks that start first briefly serve in addition to the desired ones.
+        let ready = min(counts.serving, counts.desired)
         line += Span(
-            "  \(counts.serving)/\(counts.desired) ready",
+            "  \(ready)/\(counts.desired) ready",
             counts.isMissing && counts.present == 0 ? .bad : .text
         )
         let history = model.shownRollouts.histories[diagnosis.service.id]
         if let start = progress.tracker.beganAt,
             let lowest = history?.lowest(between: [start, progress.now]).first?.total,
-            lowest < counts.serving
+            lowest < ready
         {
             line += Span(", lowest \(lowest)", lowest == 0 ? .bad : .dim)
         }

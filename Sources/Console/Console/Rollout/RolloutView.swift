@@ -18,6 +18,8 @@ struct RolloutLayout: Hashable, Sendable {
     let graph: Rect
     let logs: Rect
 
+    private static let leastGraphRows = 3
+
     /// - Parameters:
     ///   - content: The area of the page.
     ///   - leadRows: The number of lines of the verdict.
@@ -26,6 +28,7 @@ struct RolloutLayout: Hashable, Sendable {
     ///   - comparisons: The number of canaries to compare.
     ///   - probeRows: The number of rows that the probe needs.
     ///   - hasGraph: Whether there is an update to plot.
+    ///   - favorsChart: Whether the slots and the graph get their rows before the text above them.
     init(
         _ content: Rect,
         leadRows: Int = 0,
@@ -33,24 +36,25 @@ struct RolloutLayout: Hashable, Sendable {
         tableRows: Int,
         comparisons: Int,
         probeRows: Int,
-        hasGraph: Bool
+        hasGraph: Bool,
+        favorsChart: Bool
     ) {
         let inner = PaneLayout(content).inner
         let most =
             inner.rows >= 22 ? inner.rows / 4 : (inner.rows >= 8 ? 3 : (inner.rows >= 3 ? 1 : 0))
+        let reserved = favorsChart && hasGraph ? min(tableRows, 7) + Self.leastGraphRows : 0
+        let top = inner.rows - reserved
         var rest = inner
-        (lead, rest) = rest.splitTop(leadRows)
-        (summary, rest) = rest.splitTop(
-            min(summaryRows, most)
-        )
+        (lead, rest) = rest.splitTop(min(leadRows, reserved > 0 ? max(1, top - 1) : top))
+        (summary, rest) = rest.splitTop(max(0, min(summaryRows, most, top - 1 - lead.rows)))
         (comparison, rest) = rest.splitTop(
             4 * min(comparisons, max(rest.rows >= 5 ? 1 : 0, rest.rows / 8))
         )
-        (heading, rest) = rest.splitTop(rest.rows >= 3 ? 1 : 0)
+        (heading, rest) = rest.splitTop(rest.rows >= 3 && top > 1 ? 1 : 0)
         let probeRows = min(probeRows, rest.rows / 2)
         rest = rest.splitBottom(probeRows).rest
-        let lower = rest.rows >= 10 ? rest.rows - min(tableRows, max(7, rest.rows / 2)) : 0
-        (rows, rest) = rest.splitBottom(lower >= 3 ? lower : 0)
+        let lower = rest.rows - min(tableRows, max(7, rest.rows / 2))
+        (rows, rest) = rest.splitBottom(lower >= Self.leastGraphRows ? lower : 0)
         let below = Rect(
             row: rows.endRow,
             column: inner.column,
@@ -87,8 +91,8 @@ struct RolloutView {
     let first: Int
     let height: Int
     let rows: [(row: RolloutRow, progress: RolloutProgress)]
-    /// The last failed task of the first visible slot that has one, and the index of its row.
-    let failure: (task: SwarmTask, row: Int)?
+    /// The last failed task of the first visible slot that has one, its row and its text.
+    private(set) var failure: (task: SwarmTask, row: Int, lines: [Line])?
 
     init?(
         _ page: RolloutPage,
@@ -97,6 +101,8 @@ struct RolloutView {
         cluster: ClusterState,
         now: Moment,
         probeRows: Int = 0,
+        favorsChart: Bool = false,
+        failureText: (SwarmTask) -> [Line] = { _ in [] },
         verdict: ([RolloutProgress]) -> RolloutVerdict? = { _ in nil },
         in content: Rect
     ) {
@@ -131,7 +137,8 @@ struct RolloutView {
                 tableRows: total + extra,
                 comparisons: canaries.count,
                 probeRows: probeRows,
-                hasGraph: hasGraph
+                hasGraph: hasGraph,
+                favorsChart: favorsChart
             )
             let height = max(min(1, layout.rows.rows), layout.rows.rows - extra)
             let active = page.follows ? Self.firstActiveIndex(in: services) : nil
@@ -154,14 +161,18 @@ struct RolloutView {
         }
         var (layout, first, height) = arrange(extra: 0)
         var rows = visibleRows(from: first, height)
-        if verdict?.showsLog != true, Self.failure(in: rows, cluster.store) != nil,
-            layout.rows.rows + layout.graph.rows + layout.logs.rows >= 6
+        // The task must stay in view when its log arrives, or its stream would open and close.
+        if verdict?.showsLog != true, !favorsChart, Self.failure(in: rows, cluster.store) != nil,
+            layout.rows.rows + layout.graph.rows + layout.logs.rows >= 6,
+            case let least = arrange(extra: Self.failureLines + 1),
+            let task = Self.failure(in: visibleRows(from: least.first, least.height), cluster.store)
         {
-            (layout, first, height) = arrange(extra: Self.failureLines + 1)
+            let lines = failureText(task)
+            (layout, first, height) = arrange(extra: lines.count)
             rows = visibleRows(from: first, height)
-            failure = Self.failure(in: rows, cluster.store)
-        } else {
-            failure = nil
+            failure = rows.firstIndex {
+                $0.row.slot.slot == task.slotKey && $0.progress.tracker.service.id == task.serviceID
+            }.map { (task, $0, lines) }
         }
         (self.layout, self.first, self.height, self.rows) = (layout, first, height, rows)
     }
@@ -237,8 +248,8 @@ struct RolloutView {
     private static func failure(
         in rows: [(row: RolloutRow, progress: RolloutProgress)],
         _ store: Store
-    ) -> (task: SwarmTask, row: Int)? {
-        for (index, (row, progress)) in rows.enumerated() {
+    ) -> SwarmTask? {
+        for (row, progress) in rows {
             let tracker = progress.tracker
             guard let start = tracker.beganAt else { continue }
             let failed = store.tasks(of: tracker.service.id, in: row.slot.slot).last { task in
@@ -249,7 +260,7 @@ struct RolloutView {
                     : tracker.kind != .update
                         && task.image == (tracker.failed?.image ?? tracker.oldImage)
             }
-            if let failed { return (failed, index) }
+            if let failed { return failed }
         }
         return nil
     }

@@ -104,7 +104,7 @@ struct UpdateListFeature: ConsoleFeature {
         let key = page.selectedKey
         page.show(list.lines, rows: .init(lines: items.map(\.line), keys: items.map(\.key)))
         let selected = items.first { $0.key == key }
-        let isChosen = page.hasChosenRow || model.layer != nil || selected?.subject == followed
+        let isChosen = page.hasChosenRow || model.layer != nil
         if let row = row(after: selected, isChosen: isChosen) {
             page.moveCursor(
                 to: row,
@@ -114,10 +114,15 @@ struct UpdateListFeature: ConsoleFeature {
         if let item = item(on: page), item.urgency < .normal { followed = item.subject }
     }
 
-    /// Keeps the selected item, unless the user has neither chosen nor followed it and another one is more urgent.
+    /// Keeps the selected item, unless the user has not chosen it and another one is more urgent.
+    ///
+    /// Only a failure takes the selection from an update that the user has followed.
     private func row(after selected: UpdateList.Item?, isChosen: Bool) -> Int? {
         guard let first = items.first(where: { $0.subject.service != nil }) else { return nil }
-        guard let selected, isChosen || selected.urgency <= first.urgency else { return first.line }
+        let isFollowed = selected?.subject == followed && first.urgency >= .updating
+        guard let selected, isChosen || isFollowed || selected.urgency <= first.urgency else {
+            return first.line
+        }
         return selected.line
     }
 }

@@ -100,6 +100,10 @@ extension DialogBuilder {
             contents.alternative = .drainNow(node.id, docker: docker(setting: .drain, of: node))
         }
         addVolumeMoves(from: node, to: &contents)
+        let paused = Risk.replicatedServices(on: node, in: store).first {
+            $0.updateStatus?.state == .paused || MoveObstacle(pausing: $0) != nil
+        }
+        contents.offers += offers(endingReleaseOf: paused?.name)
         if !options.isStrict { contents.offers.append(retirement(of: node)) }
         contents.needsAcceptance = !options.accepted.isEmpty || !servicesWithData(on: node).isEmpty
         // The dialog shows these too, and the drain's page asks again if a task cannot move.

@@ -54,8 +54,10 @@ extension RowReader {
     }
 
     private func status(of service: Service) -> CellText {
-        let (word, role) = diagnosis(of: service).status
-        return Self.status(word, role)
+        let diagnosis = diagnosis(of: service)
+        let (word, role) = diagnosis.status
+        let cell = Self.status(word, role)
+        return role == .ok && diagnosis.counts.lost > 0 ? CellText(cell.text, .unknown) : cell
     }
 
     /// Returns the cause of a service's problem, or the progress of its update.

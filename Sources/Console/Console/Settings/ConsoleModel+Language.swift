@@ -24,6 +24,8 @@ extension ConsoleModel {
                 continue
             }
             let (surface, area) = (surface(of: pages.path[index - 1]), layout.logArea)
+            let isSimulation = situation.faultRejection == nil || replay != nil
+            let hidden = isSimulation ? [] : CommandRegistry.simulationOnly
             page.lines =
                 switch page.help {
                 case .summary:
@@ -39,11 +41,12 @@ extension ConsoleModel {
                         commandsFirst: page.help == .commandsFirst,
                         version: settings.version,
                         keymap: settings.keymap,
+                        hiding: hidden,
                         width: area.columns
                     )
                 case .search(let query):
                     HelpText.lines(
-                        of: HelpSearch(query, keymap: settings.keymap),
+                        of: HelpSearch(query, keymap: settings.keymap, hiding: hidden),
                         width: area.columns
                     )
                 }

@@ -10,6 +10,8 @@ struct NoteColumn: Equatable, Sendable {
     /// A table this wide keeps all the earlier columns.
     private static let wideTable = 100
     private static let imageWidth = 20
+    /// A shorter note would lose its meaning, so the image gives way to it.
+    private static let readableWidth = 32
     /// The last rank before the optional columns.
     private static let gaugeRank = ColumnLayout.optionalRank - 1
 
@@ -44,7 +46,8 @@ struct NoteColumn: Equatable, Sendable {
             let limit =
                 width >= Self.wideTable ? Self.imageWidth : columns[image].leastFlexibleWidth
             let needed = min(rows.map { $0[image].text.width }.max() ?? 0, limit) + ColumnLayout.gap
-            if image > last {
+            let note = min(cells.map(\.text.width).max() ?? 0, Self.readableWidth)
+            if image > last, room - needed >= note {
                 room -= needed
                 columns[image].rank = columns[last].rank
             }

@@ -10,6 +10,8 @@ import SwarmStore
 
 /// The text below a short list, which describes the selected node, replica or service.
 struct SelectionDetails {
+    private typealias Field = (label: LocalizedText, values: [Line])
+
     private static let labelWidth = 9
     /// Every frame sorts the tasks of the selected service, which it can afford up to this number.
     private static let mostTasks = 200
@@ -33,15 +35,16 @@ struct SelectionDetails {
         }
         let losses = FireDrillFeature.outcomes(ofLosing: node.id, in: model)
         let labels = RowReader.labels(node.spec.labels).text
-        var lines = field("Status", findings.map(\.line))
+        var fields: [Field] = [("Status", findings.map(\.line))]
         if findings.contains(where: \.needsAttention) {
-            lines += field("Next", [model.keyHints([MainView.problems.actionID, "node.tasks"])])
+            fields.append(("Next", [model.keyHints([MainView.problems.actionID, "node.tasks"])]))
         }
-        if cluster.snapshot.hasDisks { lines += field("Disk", [disk(of: node)]) }
+        if cluster.snapshot.hasDisks { fields.append(("Disk", [disk(of: node)])) }
         let age =
             model.fireDrill.isOutdated(node.id) ? Line("(outdated)", .dim) + Line(" ".safe) : Line()
-        lines += field("If lost", losses.map { age + Line($0) })
-        lines += field("Labels", [labels.isEmpty ? Line("none", .dim) : Line(labels)])
+        fields.append(("If lost", losses.map { age + Line($0) }))
+        fields.append(("Labels", [labels.isEmpty ? Line("none", .dim) : Line(labels)]))
+        let lines = fitted(fields, rows: area.rows)
         let tasks = cluster.store.tasks(on: node.id).filter { $0.isLive && !$0.isServiceless }
         return lines
             + list(failingFirst(tasks), rows: area.rows - lines.count) { cluster.slotName(of: $0) }
@@ -59,11 +62,12 @@ struct SelectionDetails {
     }
 
     private func lines(about task: SwarmTask) -> [Line] {
-        var lines: [Line] = []
+        var fields: [Field] = []
         if let slot = FailingSlot(task, in: cluster, now: model.clusterNow) {
-            lines += field("Cause", [Line(slot.error.text, .bad)])
-            lines += field("Next", [model.keyHints(["why", "task.logs", "task.service"])])
+            fields.append(("Cause", [Line(slot.error.text, .bad)]))
+            fields.append(("Next", [model.keyHints(["why", "task.logs", "task.service"])]))
         }
+        let lines = fitted(fields, rows: area.rows)
         let tasks = cluster.store.tasks(of: task.serviceID, in: task.slotKey)
         return lines + history(tasks, rows: area.rows - lines.count)
     }
@@ -82,6 +86,7 @@ struct SelectionDetails {
                 ]
             ]
         }
+        var fields: [Field] = []
         if let update = model.updates[service.id], update.kind != .creation {
             let image = service.spec.task.container.image
             let versions =
@@ -89,14 +94,15 @@ struct SelectionDetails {
                 ? [] : [ImageMessages.change(from: update.oldImage, to: image)]
             let changes = versions + update.changes
             if !changes.isEmpty {
-                lines += field("Changed", [Line(changes.joined(separator: ", "))])
+                fields.append(("Changed", [Line(changes.joined(separator: ", "))]))
             }
         }
         if let cause = diagnosis.briefCause(among: model.findings.causes) {
-            lines += field("Cause", [Line(cause, diagnosis.role)])
+            fields.append(("Cause", [Line(cause, diagnosis.role)]))
         }
         let steps = (model.situation.nextSteps + ["service.logs", "why"]).uniqued()
-        lines += field("Next", [model.keyHints(steps)])
+        fields.append(("Next", [model.keyHints(steps)]))
+        lines += fitted(fields, rows: area.rows - lines.count)
         guard diagnosis.counts.tally.total <= Self.mostTasks else { return lines }
         let rows = area.rows - lines.count
         if diagnosis.workload.exits {
@@ -107,7 +113,12 @@ struct SelectionDetails {
         }
         let slots = cluster.store.tasks(of: service.id).map(ServiceSlot.init).uniqued()
         let tasks = slots.compactMap { FailingSlot.task(of: $0, in: cluster.store) }
-        return lines + list(failingFirst(tasks), rows: rows) { cluster.slotName(of: $0) }
+        let width = tasks.map { cluster.slotName(of: $0).width }.max() ?? 0
+        return lines
+            + list(failingFirst(tasks), rows: rows) {
+                cluster.slotName(of: $0).padded(toWidth: width + 2)
+                    + ($0.nodeID.map(cluster.nodeName) ?? "")
+            }
     }
 
     private func failingFirst(_ tasks: [SwarmTask]) -> [SwarmTask] {
@@ -133,7 +144,7 @@ struct SelectionDetails {
         showsSlots: Bool = true,
         name: (SwarmTask) -> SafeText
     ) -> [Line] {
-        if tasks.isEmpty { return field("Tasks", [Line("none", .dim)]) }
+        if tasks.isEmpty { return labeled(("Tasks", [Line("none", .dim)]), rows: 1) }
         let shown = tasks.prefix(max(1, rows))
         let width = shown.map { name($0).width }.max() ?? 0
         let lines = shown.map { task -> Line in
@@ -147,23 +158,29 @@ struct SelectionDetails {
                 error.map { Span($0, .bad) } ?? Span(RowReader.shortImage(task.image), .dim),
             ]
         }
-        return labeled("Tasks", lines, of: tasks.count, rows: max(1, rows))
+        return labeled(("Tasks", lines), hiding: tasks.count - lines.count, rows: max(1, rows))
     }
 
-    /// A single value wraps, and several values get one line each.
-    private func field(_ label: LocalizedText, _ values: [Line]) -> [Line] {
-        let rows = max(1, area.rows / 3)
-        guard values.count == 1 else { return labeled(label, values, of: values.count, rows: rows) }
-        let width = max(1, area.columns - Self.labelWidth)
-        let lines = Array(values[0].wrapped(toWidth: width, indent: 0).prefix(rows))
-        return labeled(label, lines, of: lines.count, rows: rows)
+    /// Shortens the tallest fields until all of them fit above the first task.
+    private func fitted(_ fields: [Field], rows: Int) -> [Line] {
+        let heights = fields.map { wrapped($0.values).count }
+        var limit = max(1, heights.max() ?? 0)
+        while limit > 1, heights.reduce(0, { $0 + min($1, limit) }) >= rows { limit -= 1 }
+        return fields.flatMap { labeled($0, rows: limit) }
     }
 
-    private func labeled(_ label: LocalizedText, _ lines: [Line], of total: Int, rows: Int)
-        -> [Line]
-    {
+    private func wrapped(_ values: [Line]) -> [Line] {
+        values.prefix(area.rows).flatMap {
+            $0.wrapped(toWidth: max(1, area.columns - Self.labelWidth), indent: 2)
+        }
+    }
+
+    /// The values wrap, unless that would hide one of them.
+    private func labeled(_ field: Field, hiding hidden: Int = 0, rows: Int) -> [Line] {
+        let (whole, total) = (wrapped(field.values), field.values.count + hidden)
+        let lines = total == 1 || whole.count <= rows ? whole : field.values
         var shown = lines.prefix(rows).enumerated().map { index, line in
-            Line((index == 0 ? label.safe : "").spaced(toWidth: Self.labelWidth), .dim) + line
+            Line((index == 0 ? field.label.safe : "").spaced(toWidth: Self.labelWidth), .dim) + line
         }
         if total > rows, let last = shown.popLast() {
             let more = Line("  ".safe) + Line("and \(total - rows) more", .dim)

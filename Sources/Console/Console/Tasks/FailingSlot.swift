@@ -91,7 +91,8 @@ struct FailingSlots: Equatable, Sendable {
                 unreplaced.insert(task.id)
                 slots.insert(ServiceSlot(task))
             }
-            for task in cluster.store.tasks(of: service.id) where task.isLive && task.isDesired {
+            for task in cluster.store.tasks(of: service.id)
+            where task.isLive && task.isDesired || task.hasFailed {
                 let isLoop = cluster.restarts.contains(task.slotKey, of: service.id, at: now)
                 guard isLoop || task.state != .running, !slots.contains(ServiceSlot(task)) else {
                     continue

@@ -116,5 +116,7 @@ extension KoreanTexts {
             그런 서비스, 스택, 노드가 없습니다: %@
         list all tasks, or the tasks of a service, stack or node
             모든 태스크, 또는 서비스·스택·노드의 태스크를 나열합니다
+        %@ is a service, and %@ takes a node; use rollout %@ %@
+            %@{은} 서비스이고 %@ 명령은 노드를 받습니다. rollout %@ %@ 명령을 쓰세요
         """#
 }

@@ -76,5 +76,7 @@ extension KoreanTexts {
             Tab: 버튼 선택 · Esc: 취소
         The next deployment of %@ reverts this, unless you edit its file.
             파일도 고치지 않으면 %@의 다음 배포가 이 변경을 되돌립니다.
+        %@ returns to its last good release. Repeat your change afterward.
+            %@ 서비스를 마지막 정상 릴리스로 되돌립니다. 그 뒤에 다시 변경하세요.
         """#
 }

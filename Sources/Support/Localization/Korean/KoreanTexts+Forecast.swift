@@ -374,8 +374,6 @@ extension KoreanTexts {
             %@{은} 계속 다운 상태입니다
         %@ will come back
             %@{이} 복구됩니다
-        Already failing, and not affected: %@
-            이미 실패 중이며 영향 없음: %@
         Already failing: %@
             이미 실패 중: %@
         %@ moves to a worker, but needs a manager

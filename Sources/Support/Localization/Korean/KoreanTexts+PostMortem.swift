@@ -116,5 +116,7 @@ extension KoreanTexts {
             수정한 릴리스를 배포하세요
         task stalled
             태스크 멈춤
+        %@ exited with code 0, possibly after a failed health check
+            %@ 태스크가 종료 코드 0으로 끝났습니다. 헬스 체크 실패 때문일 수 있습니다
         """#
 }

@@ -222,12 +222,6 @@ extension KoreanTexts {
             █ 새 버전 %@ 준비됨
         lowest: %@ of %@ ready
             최저: %@/%@ 준비됨
-        ░ prepare
-            ░ 준비
-        ▒ start
-            ▒ 시작
-        █ monitor
-            █ 감시
         %@ has no digest, so a rollback cannot guarantee the old build.
             %@: 다이제스트가 없어 롤백해도 이전 빌드를 보장할 수 없습니다.
         A pause does not hold a global service. Swarm updates its task whenever a node changes, even for another stack. To stop the release, roll it back.
@@ -300,5 +294,25 @@ extension KoreanTexts {
             자동 롤백
         skep deleted its credentials after the service was removed. Deploy that release's stack file instead
             서비스가 삭제된 뒤 skep이 자격 증명을 지웠습니다. 대신 그 릴리스의 스택 파일을 배포하세요
+        %@, or %@
+            %@ 또는 %@
+        ─ old
+            ─ 이전
+        ▂ prepare
+            ▂ 준비
+        ▄ start
+            ▄ 시작
+        ▆ monitor
+            ▆ 관찰
+        ━ new
+            ━ 신규
+        ═ both
+            ═ 둘 다
+        ┄ unseen
+            ┄ 미확인
+        %@ of %@ slots shown
+            슬롯 %@/%@개 표시
+        starting, old task still runs
+            시작 중, 이전 태스크 실행 중
         """#
 }

@@ -173,6 +173,14 @@ struct IncidentScreenTests {
         }
     }
 
+    @Test func `a service with a lost task has the color of that task`() throws {
+        let grid = try cluster(.nodeDown).driver.grid()
+        let row = try #require(
+            grid.text.split(separator: "\n").firstIndex { $0.contains("running, 1 lost") }
+        )
+        #expect(grid.row(row).first { $0.character == "●" }?.role == .unknown)
+    }
+
     @Test func `JSON still counts a lost task, as docker does`() throws {
         let model = try cluster(.nodeDown).driver.model
         let table = try PrintedTable(

@@ -38,7 +38,7 @@ struct ForecastBlameTests {
         {
             live.preview(line)
             #expect(try blamed(in: live) == [], "\(line)")
-            #expect(live.text.contains("Already failing, and not affected: worker"), "\(line)")
+            #expect(live.text.contains("Already failing: worker"), "\(line)")
             live.type("<esc>")
         }
     }

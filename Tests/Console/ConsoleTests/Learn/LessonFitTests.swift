@@ -3,6 +3,7 @@ import Reports
 import Cells
 import Foundation
 import Lessons
+import SwarmModel
 import Testing
 
 @testable import Console
@@ -18,6 +19,30 @@ struct LessonFitTests {
 
     private static func text(of file: String) -> String {
         (try? String(contentsOf: directory.appending(path: file), encoding: .utf8)) ?? ""
+    }
+
+    @Test(arguments: ["10-releases.yml", "11-failed-release.yml"], ["en", "ko"])
+    func `a rolling update shows every slot and the graph at 80x24`(file: String, language: String)
+        throws
+    {
+        let lesson = LessonFile.read(Self.text(of: file), file: file) { Self.text(of: $0) }.0
+        var live = try LiveCluster(size: Size(columns: 80, rows: 24))
+        try live.create("web", replicas: 6, image: "myapp:v1")
+        live.run(.seconds(30))
+        try live.update("web") { $0.task.container.image = "myapp:crash" }
+        live.run(.seconds(20))
+        live.command("language " + language)
+        live.command("rollout web")
+        for step in lesson.steps.indices {
+            for isReached in [false, true] {
+                var lesson = lesson
+                if isReached { lesson.steps[step].goal = [] }
+                live.send(.lesson(.begin(lesson, step: step)))
+                let text = live.driver.text
+                #expect(text.matches(of: #/│[1-6] +node/#).count == 6, "\(text)")
+                #expect(text.contains("6 ┤") && text.contains("0 └"), "\(text)")
+            }
+        }
     }
 
     @Test(arguments: files)

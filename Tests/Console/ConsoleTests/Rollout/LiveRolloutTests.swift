@@ -77,7 +77,7 @@ struct LiveRolloutTests {
         #expect(!live.text.contains("left"))
         #expect(
             live.text.contains(
-                "Fix roll back, add a node, raise max replicas and use stop-first"
+                "Fix roll back, add a node, or raise max replicas and use stop-first"
             )
         )
         live.command("services")
@@ -104,7 +104,7 @@ struct LiveRolloutTests {
         #expect(live.text.contains("is pending: host-mode port already in use"))
         live.command("rollout web")
         #expect(live.text.contains("✗ STALLED"))
-        #expect(live.text.contains("Fix roll back, use stop-first"))
+        #expect(live.text.contains("Fix roll back, or use stop-first"))
         if method == "a rollback" {
             let service = try live.service("web")
             try live.perform(.rollbackService(service.id, version: service.meta.version))

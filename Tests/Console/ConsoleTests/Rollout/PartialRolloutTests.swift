@@ -113,7 +113,7 @@ struct PartialRolloutTests {
             #expect(message.contains("✗ STALLED"))
             #expect(message.contains("Swarm is waiting for a new task on node4, which is down"))
             #expect(
-                message.contains("Fix roll back, force an update")
+                message.contains("Fix roll back, or force an update")
             )
         }
         live.command("why web")
@@ -162,7 +162,7 @@ struct PartialRolloutTests {
         try live.update("web") { $0.task.container.image = "myapp:v2" }
         live.run(.seconds(20))
         let variants =
-            "possible fixes: roll back, \(replicas == nil ? "" : "add a node, ")use stop-first"
+            "possible fixes: roll back, \(replicas == nil ? "" : "add a node, ")or use stop-first"
         live.command("why web")
         #expect(live.text.contains(variants) && live.text.contains("9002/tcp is used by web"))
         #expect(!live.text.contains("The task would run on"))

@@ -40,6 +40,18 @@ struct RolloutChartTests {
         #expect(live.text.contains("lowest: \(update.1) of 6 ready"))
     }
 
+    @Test(arguments: [UpdateConfig.Order.stopFirst, .startFirst])
+    func `only start-first shows the old and the new task together`(order: UpdateConfig.Order)
+        throws
+    {
+        var live = try updating(to: "myapp:v2", order: order)
+        live.run(.seconds(90))
+        live.command("rollout shop_web")
+        #expect(live.text.contains("─ old ▂ prepare ▄ start ▆ monitor ━ new ✗ failed"))
+        #expect(live.text.contains("═ both") == (order == .startFirst))
+        #expect(live.text.contains(#/═[━▆]/#) == (order == .startFirst))
+    }
+
     @Test(arguments: ["shop_web", "shop"])
     func `a failed task's error and last lines appear below its slot`(subject: String) throws {
         var live = try updating(to: "myapp:crash")

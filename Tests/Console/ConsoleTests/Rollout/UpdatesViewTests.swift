@@ -84,7 +84,9 @@ struct UpdatesViewTests {
     }
 
     @Test(arguments: [false, true])
-    func `the selection stays on its update when another one fails`(isChosen: Bool) throws {
+    func `a failing update takes the selection, unless the user has chosen a row`(isChosen: Bool)
+        throws
+    {
         var live = try shop()
         try live.update("shop_api") { $0.task.container.image = "shop/api:v2" }
         live.run(.seconds(2))
@@ -92,7 +94,7 @@ struct UpdatesViewTests {
         try live.update("shop_web") { $0.task.container.image = "shop/web:crash" }
         live.run(.seconds(15))
         #expect(live.text.contains("1 with a problem shop_web v1 → crash"))
-        #expect(live.driver.model.situation.service?.name == "shop_api")
+        #expect(live.driver.model.situation.service?.name == (isChosen ? "shop_api" : "shop_web"))
     }
 
     @Test func `the selection stays when its update finishes`() throws {
