@@ -100,7 +100,7 @@ extension EndToEndTests {
 
             try board.type("<enter>")
             try board.see("old-page", "1/1")
-            try mina.command("lesson releases")
+            try mina.command("learn releases")
             try board.see("numbers_numbers-api", "6/6")
             try mina.leave()
             try board.command("q")

@@ -12,7 +12,7 @@ import Testing
 
 /// Tests the screens and dialogs while an update has failed and a node is down.
 struct FailedUpdateScreenTests {
-    /// Three of the five tasks of `web` run. One was replaced by the bad release, and one is lost.
+    /// Returns a cluster in which `web` has lost one of five tasks to a bad release and one to a node.
     private func incident() throws -> (live: LiveCluster, running: [String]) {
         var live = try LiveCluster(size: Size(columns: 80, rows: 24))
         try live.create("web", replicas: 5, image: "shop/web:v1")
