@@ -55,7 +55,7 @@ struct HistoryCommand: ScriptCommand {
             report.facts = [
                 .init(key: "Unfinished", value: .strings(list.unfinished.map(\.jsonName)))
             ]
-            report.remarks = list.unfinished.map { .init($0.reminder.english, .warning) }
+            report.remarks = list.reminders.map { .init($0.english, .warning) }
             if list.changes.isEmpty { report.remarks.insert(.init("No changes found"), at: 0) }
             try output.print(report, after: progress)
             return .done

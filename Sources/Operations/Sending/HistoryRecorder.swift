@@ -1,4 +1,4 @@
-import Basics
+package import Basics
 package import ClusterSession
 package import Operations
 package import SwarmModel
@@ -20,6 +20,7 @@ package actor HistoryRecorder {
     private let note: String
     /// The requests so far, which are the title of a change that has none.
     private var requests: [String] = []
+    private var retiredNode: NodeID?
     private var mask = CredentialMask()
     private var meter = DowntimeMeter()
 
@@ -40,6 +41,8 @@ package actor HistoryRecorder {
     }
 
     package var hasEntry: Bool { entry != nil }
+
+    package func add(retirementOf node: NodeID) { retiredNode = node }
 
     /// Whether a service that the change affects has no running task.
     package var hasOutage: Bool { meter.downtime.contains { $0.since != nil } }
@@ -186,6 +189,7 @@ package actor HistoryRecorder {
         entry.updatedAt = max(entry.startedAt, snapshot.wallTime(of: snapshot.now))
         entry.title = masked(title ?? requests.uniqued().joined(separator: ", "))
         entry.note = note.isEmpty ? nil : masked(note)
+        entry.retiredNode = retiredNode
         entry.subjects = entry.subjects.uniqued()
         entry.effects = entry.effects.uniqued()
         return entry

@@ -1,8 +1,10 @@
 import Basics
 import ClusterSession
+import Localization
 import NodeAccess
 import Operations
 import Reports
+import Sending
 import SwarmModel
 import SwarmStore
 
@@ -33,14 +35,15 @@ package struct RetireNode: SubcommandProcedure {
                 return .failed
             }
 
+            await HistoryRecorder.current?.add(retirementOf: node.id)
             var outcome: Outcome
             do { outcome = try await retire(node, check, engines, context) } catch {
                 outcome = Outcome(error)
                 outcome.refusal = nil
             }
             if outcome.code != .done {
-                outcome.nextStep =
-                    "\(node.displayName) is not retired yet. To continue, run: skep retire \(QuotedCommand.quoted(name))"
+                let store = await context.session.snapshot().store
+                outcome.nextStep = UnfinishedRetirement.advice(for: node, in: store).english
             }
             return outcome
         }

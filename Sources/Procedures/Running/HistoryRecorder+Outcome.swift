@@ -27,8 +27,7 @@ extension HistoryRecorder {
             case .interrupted: .interrupted
             }
         let failure = outcome.failure.map { String($0.trimmingPrefix("skep: ")) }
-        let reason = result == .interrupted ? outcome.nextStep : failure
-        if let error = await finish(result, reason: reason) {
+        if let error = await finish(result, reason: result == .interrupted ? nil : failure) {
             progress.warn("skep: the history may lack the end of this change: \(error.message)")
         }
     }

@@ -1,3 +1,5 @@
+import ClusterSession
+import Localization
 import Operations
 
 /// Resumes an operation with its original options.
@@ -14,10 +16,15 @@ package struct ResumeOperation: SubcommandProcedure {
     package var shutdownTime: Duration { Claim.shutdownTime(ofOperation: name) }
 
     package func run(in context: RunContext) async throws -> Outcome {
-        try await ClaimRunner(to: "resume", name, in: context).resume(
-            gates: gates,
-            command: command
-        )
+        let runner = try await ClaimRunner(to: "resume", name, in: context)
+        let store = runner.snapshot.store
+        let entries = ChangeHistory(in: store).entries
+        let retirement = UnfinishedRetirement.all(among: entries, in: store).first {
+            $0.includes(runner.claim, among: entries, in: store)
+        }
+        var outcome = try await runner.resume(gates: gates, command: command)
+        if let retirement { outcome.nextStep = retirement.advice.english }
+        return outcome
     }
 }
 

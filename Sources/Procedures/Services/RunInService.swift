@@ -25,8 +25,11 @@ package struct RunInService: Procedure {
 
     package var title: String? {
         var mask = CredentialMask()
-        let line = mask.arguments(command).joined(separator: " ")
-        return "run \(name) -- \(CredentialMask.withoutInput(line))"
+        // The text that a script passes to another program can be a credential.
+        let words = mask.arguments(command).map {
+            $0.contains(where: "|<>".contains) ? CredentialMask.withoutInput($0) : $0
+        }
+        return "run \(name) -- " + words.map { QuotedCommand.quoted($0) }.joined(separator: " ")
     }
 
     package func run(in context: RunContext) async throws -> Outcome {

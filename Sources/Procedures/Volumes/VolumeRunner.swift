@@ -100,10 +100,13 @@ struct VolumeRunner: Sendable {
             return .failed
         }
         if !plan.isSwitched {
+            // A resumed move has not seen the start of the outage, which the history has.
+            let isResumed = plan.service.spec.marker?.kind == .volume
+            let downtime = isResumed ? "" : " after \(Self.text(.now - start)) of downtime"
             progress.note(
                 plan.service.userSpec.mode.replicas == 0
                     ? "\(name) stays stopped, and its data is now on \(target)"
-                    : "\(name) is running on \(target) after \(Self.text(.now - start)) of downtime"
+                    : "\(name) is running on \(target)\(downtime)"
             )
             progress.note(
                 "\(source) still has the old data. Remove it with docker volume rm when you no longer need it."

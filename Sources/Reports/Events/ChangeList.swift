@@ -24,6 +24,8 @@ package struct ChangeList: Sendable {
         package let title: LocalizedText
         package let state: State
         package let entry: ChangeEntry?
+        /// How to continue, if no operation shows that.
+        fileprivate var advice: LocalizedText?
         /// The time, or the earliest one that is possible.
         fileprivate let position: WallTime
     }
@@ -34,6 +36,8 @@ package struct ChangeList: Sendable {
     /// The changes, oldest first.
     package let changes: [Change]
     package let unfinished: [Claim]
+    /// One line for each unfinished operation, which says how to continue.
+    package let reminders: [LocalizedText]
     /// The time at which the list was made.
     package let now: WallTime
     /// Says what the list cannot show, or that it is a rehearsal's.
@@ -49,7 +53,19 @@ package struct ChangeList: Sendable {
         unfinished = Claim.all(in: cluster.store, now: snapshot.now).filter { $0.kind != .pin }
 
         let states = Self.states(of: entries, unfinished, in: cluster.store)
-        let own = zip(entries, states).map { Change($0, $1) }
+        let retirements = UnfinishedRetirement.all(among: entries, in: cluster.store)
+        let own = zip(entries, states).map { entry, state in
+            var change = Change(entry, state)
+            if state != .running { change.advice = retirements.first { $0.entry == entry }?.advice }
+            return change
+        }
+        reminders = unfinished.map { claim in
+            let retirement = retirements.first {
+                claim.state == .interrupted && $0.includes(claim, among: entries, in: cluster.store)
+            }
+            let remedy = retirement?.advice ?? claim.remedy
+            return "Unfinished: \(claim.description): \(claim.progress). \(remedy)"
+        }
         let derived = PastEvents.changes(
             in: cluster,
             since: .zero + (first - snapshot.epoch),
@@ -63,11 +79,12 @@ package struct ChangeList: Sendable {
             (own.filter { $0.state == .running || $0.entry?.updatedAt ?? first >= first }
             + others.map { Change($0, at: snapshot.wallTime(of: $0.moment)) })
             .sorted { $0.position < $1.position }
-        caveat =
-            snapshot.origin.map {
-                "These changes were rehearsed on a simulated copy of \($0.name)."
-            }
-            ?? snapshot.hiddenRecordsWarning
+        let rehearsal = snapshot.origin.map { origin -> LocalizedText in
+            let time = Age.date(nanoseconds: snapshot.wallTime(of: origin.takenAt).nanoseconds)
+            return
+                "These changes were rehearsed on a simulated copy of \(origin.name), taken at \(time) UTC."
+        }
+        caveat = rehearsal ?? snapshot.hiddenRecordsWarning
     }
 
     private static func states(of entries: [ChangeEntry], _ claims: [Claim], in store: Store)
@@ -129,7 +146,9 @@ extension ChangeList.Change {
         // The stored entry lags behind a change that has not ended.
         let isOpen = state == .running || entry.result == nil && origin.author != nil
         let tolerance = ChangeList.tolerance
-        guard time + tolerance >= entry.startedAt || !origin.hasTime,
+        // skep's own records precede its first write.
+        let lead = origin.author == nil ? .seconds(2) : tolerance
+        guard time + lead >= entry.startedAt || !origin.hasTime,
             isOpen || time <= entry.updatedAt + tolerance, entry.subjects.contains(name)
         else { return false }
         if let author = origin.author { return author == entry.author }
@@ -178,7 +197,10 @@ extension ChangeList.Change {
             let phrases: [LocalizedText?] = [
                 down.until.map { "\(name) was down until \(Age.time($0, seenAt: now))" },
                 down.milliseconds > 0 ? "\(name) was down for \(length)" : nil,
-                down.since.map { "\(name) went down at \(Age.time($0, seenAt: now))" },
+                down.since.map { Age.time($0, seenAt: now) }.map {
+                    down.milliseconds > 0
+                        ? "\(name) went down again at \($0)" : "\(name) went down at \($0)"
+                },
             ]
             return phrases.compactMap(\.self)
         }
@@ -186,7 +208,7 @@ extension ChangeList.Change {
 
     /// The result and the downtime in one phrase.
     package func outcome(seenAt now: WallTime) -> LocalizedText {
-        downtime(seenAt: now).reduce(result) { "\($0); \($1)" }
+        (downtime(seenAt: now) + [advice].compactMap(\.self)).reduce(result) { "\($0); \($1)" }
     }
 
     /// `3.2s`, or `4m10s`.

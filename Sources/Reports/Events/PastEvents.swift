@@ -38,7 +38,18 @@ package struct PastEvents {
         -> [ClusterEvent]
     {
         let past = Self(withoutTasks: cluster, since: start, known)
-        let dated = past.events.filter { $0.origin != nil }
+        let requested = past.events.filter { $0.origin != nil }
+        let specChanges = Dictionary(
+            grouping: requested.filter { $0.attributes["image.new"] != nil },
+            by: \.subject
+        )
+        // Only the start of an update shows a restart, or a release that Swarm has forgotten.
+        let dated = requested.filter { event in
+            event.origin?.effect != "updating"
+                || specChanges[event.subject, default: []].allSatisfy {
+                    max($0.moment - event.moment, event.moment - $0.moment) > .seconds(5)
+                }
+        }
         let reported = dated.filter { $0.origin?.effect == "image" }
         return dated
             + past.undated.filter { release in
@@ -299,7 +310,9 @@ package struct PastEvents {
                 case "image": field
                 default: event.attributes[field + ".new"] ?? ""
                 }
-            let isRequested = ["", "image", "replicas", "availability", "role"].contains(field)
+            let isRequested =
+                ["", "image", "replicas", "availability", "role"].contains(field)
+                || effect == "updating"
             return ClusterEvent(
                 moment: .zero + (event.time - cluster.snapshot.epoch),
                 subject: subject,
@@ -325,6 +338,9 @@ package struct PastEvents {
             if field == "image" { (old, new) = ImageMessages.pair(old, new) }
             let isBad = ["down", "unreachable", "paused", "rollback_started", "rollback_paused"]
                 .contains(new)
+            if new == "updating" {
+                return past("\(name): an update or a restart began", .text, field: field)
+            }
             let change =
                 field == "updatestate" ? "update status \(new)" : "\(field) \(old) → \(new)"
             return past(

@@ -72,15 +72,49 @@ struct HistoryTests {
         }
     }
 
+    @Test func `an undo has the whole outage of a release that crashes`() async throws {
+        try await FastSwarm.play { swarm in
+            try await swarm.create("web", image: "plain:1")
+            _ = await swarm.skep("set image web=plain:crash")
+            await swarm.session.host.skip(.seconds(120))
+            _ = await swarm.skep("rollout undo web")
+            let downtime = try #require(await swarm.entries.last?.downtime.first)
+            #expect(downtime.milliseconds > 115_000 && downtime.until == nil)
+        }
+    }
+
+    @Test func `an interrupted retirement leads back to retire, also after its step`() async throws
+    {
+        try await FastSwarm.play { swarm in
+            try await swarm.create("web", image: "plain:1") { $0.mode = .replicated(replicas: 3) }
+            try await swarm.session.setClock(ClockState(isPaused: true))
+            let retire = Task { await swarm.skep("retire node3 --yes") }
+            try await swarm.wait { !ChangeHistory(in: $0).entries.isEmpty }
+            retire.cancel()
+            _ = await retire.value
+            try await swarm.session.setClock(ClockState(speed: 25))
+            await swarm.session.host.skip(Lease.timeout)
+
+            let advice = "node3 is not retired yet. To continue, run: skep retire node3"
+            let reminders = await swarm.session.changes().reminders
+            #expect(reminders.map { $0.english.hasSuffix(advice) } == [true])
+            #expect(await swarm.skep("operations resume drain/node3").text.contains(advice))
+            #expect(await swarm.skep("history").text.contains(advice))
+            #expect(await swarm.skep("retire node3 --yes").code == 0)
+            #expect(await !swarm.skep("history").text.contains(advice))
+        }
+    }
+
     @Test func `an entry has no credentials`() async throws {
         try await FastSwarm.play { swarm in
             try await swarm.create("web")
             _ = await swarm.skep("set env web PLAIN=hunter2hunter2 -m 'DB_PASSWORD=s3cretvalue'")
             _ = await swarm.skep("run web -- env --password=t0psecret")
+            _ = await swarm.skep("run web -- sh -c 'echo piped | cat'")
             let stored = await swarm.store.configs.filter { $0.name.hasPrefix("skep-history") }
                 .flatMap(\.spec.labels.values).joined()
             #expect(stored.contains("set env web PLAIN") && stored.contains("run web -- env"))
-            for secret in ["hunter2", "s3cretvalue", "t0psecret"] {
+            for secret in ["hunter2", "s3cretvalue", "t0psecret", "piped"] {
                 #expect(!stored.contains(secret))
             }
         }

@@ -42,7 +42,7 @@ struct ChangeListFeature: ConsoleFeature {
     /// Returns the unfinished operations and then the changes, newest first.
     func lines(width: Int) -> [Line]? {
         guard let list else { return nil }
-        let notes = [list.caveat].compactMap(\.self) + list.unfinished.map(\.reminder)
+        let notes = [list.caveat].compactMap(\.self) + list.reminders
         var lines = notes.flatMap { Line($0, .warn).wrapped(toWidth: width, indent: 2) }
         if !lines.isEmpty { lines.append(Line()) }
         guard !list.changes.isEmpty else { return lines + [Line("No changes found", .dim)] }

@@ -75,9 +75,6 @@ package struct Claim: Hashable, Sendable {
         owner.map { "operation \(name) by \($0.author)" } ?? "operation \(name)"
     }
 
-    /// A line for the history, which says what is left and how to continue.
-    package var reminder: LocalizedText { "Unfinished: \(description): \(progress). \(remedy)" }
-
     /// Whether the operation holds one of the services, stacks or nodes with these names.
     package func concerns(_ names: [String], in store: Store) -> Bool {
         names.contains(subject)

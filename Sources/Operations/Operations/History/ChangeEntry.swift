@@ -33,6 +33,8 @@ package struct ChangeEntry: Hashable, Codable, Sendable {
     package var result: Result?
     package var reason: String?
     package var downtime: [Downtime] = []
+    /// The node that the change retires, which no operation holds between the steps.
+    package var retiredNode: NodeID?
 
     package init(id: String, author: String?, startedAt: WallTime) {
         self.id = id

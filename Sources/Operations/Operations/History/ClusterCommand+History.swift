@@ -59,6 +59,7 @@ extension ClusterCommand {
             guard let old = service.flatMap({ store.service($0) })?.spec,
                 let new = resultingSpec(in: store)
             else { break }
+            values = ["updating"]
             if new.mode.replicas != old.mode.replicas { values.append("\(new.mode.replicas ?? 0)") }
             if new.task.container.image != old.task.container.image { values.append("image") }
         }

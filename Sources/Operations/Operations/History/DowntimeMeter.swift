@@ -17,6 +17,11 @@ package struct DowntimeMeter: Sendable {
         var isAffected = true
     }
 
+    /// Swarm deletes old tasks, so a longer loop can hide a time in which the service worked.
+    private static let longestCrashLoop = Duration.seconds(3_600)
+    /// This includes the restart delay.
+    private static let longestCrashingTask = Duration.seconds(30)
+
     private var watches: [ServiceID: Watch] = [:]
 
     package init() {}
@@ -24,24 +29,43 @@ package struct DowntimeMeter: Sendable {
     /// Continues the outages that earlier changes have left, because this one can end them.
     package init(in snapshot: ClusterSnapshot) {
         let store = snapshot.store
-        guard store.services.contains(where: { store.tally(of: $0.id).running == 0 }) else {
-            return
+        let mayBeDown = store.services.contains {
+            store.tally(of: $0.id).running == 0 || $0.updateStatus?.state == .paused
         }
+        guard mayBeDown else { return }
         var latest: [String: WallTime] = [:]
         for downtime in ChangeHistory(in: store).entries.flatMap(\.downtime) {
             latest[downtime.service] = downtime.since
         }
         for (name, since) in latest {
             guard let service = store.service(named: name),
-                snapshot.wallTime(of: service.meta.createdAt) <= since
+                Self.hasStayedDown(service, since: .zero + (since - snapshot.epoch), in: snapshot)
             else { continue }
-            let hasRunSince = store.tasks(of: service.id).contains { task in
-                let isLater = snapshot.wallTime(of: task.meta.createdAt) >= since
-                return task.isServing || isLater && task.isDead && task.status.container != nil
-            }
-            if hasRunSince { continue }
             let downtime = Downtime(service: name, since: since)
             watches[service.id] = Watch(downtime: downtime, serving: [], isAffected: false)
+        }
+    }
+
+    /// Whether no task has run since then, apart from those of a crash loop.
+    private static func hasStayedDown(
+        _ service: Service,
+        since: Moment,
+        in snapshot: ClusterSnapshot
+    )
+        -> Bool
+    {
+        guard service.meta.createdAt <= since else { return false }
+        let tasks = snapshot.store.tasks(of: service.id)
+        let started = tasks.filter {
+            $0.isServing || $0.meta.createdAt >= since && $0.isDead && $0.status.container != nil
+        }
+        if started.isEmpty { return true }
+        guard snapshot.now - since < longestCrashLoop, tasks.contains(where: \.hasFailed) else {
+            return false
+        }
+        return started.allSatisfy { task in
+            let end = task.isServing ? snapshot.now : task.meta.updatedAt
+            return end - task.meta.createdAt < longestCrashingTask
         }
     }
 

@@ -90,8 +90,8 @@ extension KoreanTexts {
             메모: %@
         Unfinished: %@: %@. %@
             끝나지 않음: %@: %@. %@
-        These changes were rehearsed on a simulated copy of %@.
-            %@의 시뮬레이션 사본에서 리허설한 변경입니다.
+        These changes were rehearsed on a simulated copy of %@, taken at %@ UTC.
+            %@의 시뮬레이션 사본(%@ UTC 기준)에서 리허설한 변경입니다.
         done in %@
             %@ 만에 완료
         failed after %@
@@ -126,5 +126,11 @@ extension KoreanTexts {
             끝나면 :history가 실행한 작업을 보여 주고, :save FILE이 그 목록을 저장합니다.
         %@; %@
             =
+        %@ went down again at %@
+            %@ 서비스가 %@에 다시 중단됨
+        %@: an update or a restart began
+            %@: 업데이트 또는 재시작이 시작됨
+        %@ is not retired yet. To continue, run: skep retire %@
+            %@ 노드의 퇴역이 끝나지 않았습니다. 계속하려면 다음을 실행하세요: skep retire %@
         """#
 }

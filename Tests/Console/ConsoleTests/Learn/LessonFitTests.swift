@@ -25,7 +25,7 @@ struct LessonFitTests {
     func `a rolling update shows every slot and the graph at 80x24`(file: String, language: String)
         throws
     {
-        let lesson = LessonFile.read(Self.text(of: file), file: file) { Self.text(of: $0) }.0
+        let lesson = LessonFile.read(Self.text(of: file).utf8, file: file) { Self.text(of: $0) }.0
         var live = try LiveCluster(size: Size(columns: 80, rows: 24))
         try live.create("web", replicas: 6, image: "myapp:v1")
         live.run(.seconds(30))
