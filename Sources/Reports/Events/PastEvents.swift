@@ -73,7 +73,12 @@ package struct PastEvents {
         for node in cluster.store.nodes { addStatus(of: node) }
         // The derived events come first, because only they have authors and causes.
         var unmatched = events
-        for event in known.flatMap(translate) {
+        // The event for a node's creation has no name, and the node may be gone by now.
+        var names: [String: String] = [:]
+        for event in known where event.attributes["name"]?.isEmpty == false {
+            names[event.id] = event.attributes["name"]
+        }
+        for event in known.flatMap({ translate($0, named: names[$0.id]) }) {
             if let index = unmatched.firstIndex(where: { Self.isSame($0, event) }) {
                 unmatched.remove(at: index)
             } else {
@@ -293,16 +298,14 @@ package struct PastEvents {
     /// Returns one event for each field that an engine's event names.
     ///
     /// - Source: moby: daemon/events.go (`logNodeEvent`, `logServiceEvent`).
-    private func translate(_ event: EngineEvent) -> [ClusterEvent] {
+    private func translate(_ event: EngineEvent, named knownName: String?) -> [ClusterEvent] {
         let isNode = event.type == "node"
         let subject =
             isNode
             ? NodeID(event.id).map(ObjectReference.node)
             : ServiceID(event.id).map(ObjectReference.service)
         guard let subject else { return [] }
-        let name =
-            event.attributes["name"].flatMap { $0.isEmpty ? nil : $0 }
-            ?? cluster.name(of: subject).string
+        let name = knownName ?? cluster.name(of: subject).string
         func past(_ text: LocalizedText, _ role: StyleRole, field: String = "") -> ClusterEvent {
             let effect =
                 switch field {

@@ -29,7 +29,7 @@ struct ViewAddress: Hashable, Sendable {
 
     /// The pages that have no object, named by the commands that open them.
     static let pages = [
-        "dashboard", "swarm", "events", "messages", "aliases", "ops", "help", "checks",
+        "dashboard", "swarm", "events", "history", "messages", "aliases", "ops", "help", "checks",
         "maintenance", "updates", "problems", "replicas",
     ]
     /// Maps each plural to its object kind.

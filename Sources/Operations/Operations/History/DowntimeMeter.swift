@@ -109,8 +109,13 @@ package struct DowntimeMeter: Sendable {
         next.serving = serving.map(\.id)
         if watch.serving.contains(where: { store.task($0)?.isServing == true }) { return next }
 
-        // Swarm deletes the task of a removed slot as soon as it has stopped.
-        let ends = watch.serving.map { (store.task($0)?.meta ?? service.meta).updatedAt }
+        // A real engine sends the stop signal two seconds after it was asked to (AGT-29).
+        let signalDelay: Duration = snapshot.source.isSimulated ? .zero : .seconds(2)
+        let ends = watch.serving.map { id in
+            // Swarm deletes the task of a removed slot as soon as it has stopped.
+            guard let task = store.task(id) else { return service.meta.updatedAt + signalDelay }
+            return task.meta.updatedAt + (task.isLive ? signalDelay : .zero)
+        }
         if let end = ends.max() { next.downtime.since = snapshot.wallTime(of: end) }
         guard let start = serving.map(\.meta.updatedAt).min().map(snapshot.wallTime) else {
             return next

@@ -51,10 +51,8 @@ package struct ServiceRequest: ChangeRequest {
         case .resume: "rollout resume \(name)"
         case .rollback(let number, _): "rollout undo \(name)" + (number.map { " --to \($0)" } ?? "")
         case .restart: "restart \(name)"
-        case .image(let image, let canary, _, _):
+        case .image(let image, _, _, _), .unresolvedImage(let image):
             "set image \(name)=\(ImageMessages.short(image))"
-                + (canary == nil ? "" : " as a canary")
-        case .unresolvedImage(let image): "set image \(name)=\(ImageMessages.short(image))"
         case .environment(let edits): "set env \(name) \(edits.names)"
         case .labels(let edits): "label \(name) \(edits.names)"
         }

@@ -132,5 +132,7 @@ extension KoreanTexts {
             %@: 업데이트 또는 재시작이 시작됨
         %@ is not retired yet. To continue, run: skep retire %@
             %@ 노드의 퇴역이 끝나지 않았습니다. 계속하려면 다음을 실행하세요: skep retire %@
+        unknown
+            알 수 없음
         """#
 }

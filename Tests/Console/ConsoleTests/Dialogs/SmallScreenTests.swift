@@ -54,6 +54,6 @@ import Testing
 
     @Test mutating func `shows aliases in full and separates them from their commands`() {
         driver.command("aliases")
-        #expect(lines.contains { $0.contains("ops history  ") && $0.contains(" operations  ") })
+        #expect(lines.contains { $0.contains("ops  ") && $0.contains(" operations  ") })
     }
 }

@@ -170,7 +170,7 @@ struct DockerLineTests {
         #expect(!driver.takeEffects().contains(.confirmDocker(Self.id, agreed: [0])))
     }
 
-    @Test func `copies an action as a Docker command and lists it in the history once run`() {
+    @Test func `copies an action as a Docker command and lists it in the operations once run`() {
         var driver = ConsoleDriver()
         driver.command("scale shop_web 4")
         #expect(driver.text.contains("^y copy docker command"))
@@ -178,7 +178,7 @@ struct DockerLineTests {
         driver.type("^y")
         #expect(driver.takeEffects() == [.copy("docker service scale shop_web=4")])
         driver.type("<enter>")
-        driver.command("history")
+        driver.command("operations")
         #expect(driver.text.contains("$ docker service scale shop_web=4"))
     }
 

@@ -18,7 +18,7 @@ import UncheckedWrites
 @testable import ConsoleLoop
 
 /// Checks the entries that changes leave in the swarm, and the list that is made of them.
-struct HistoryTests {
+struct HistoryCommandTests {
     @Test func `a change leaves one entry, and a command that changes nothing leaves none`()
         async throws
     {
@@ -67,8 +67,15 @@ struct HistoryTests {
             _ = await swarm.skep("scale db=1")
             let downtime = await swarm.entries.map { $0.downtime.filter { $0.service == "db" } }
             try #require(downtime.map(\.count) == [1, 0, 1])
-            #expect(downtime[0][0].since != nil)
-            #expect((600_000...900_000).contains(downtime[2][0].milliseconds))
+            let since = try #require(downtime[0][0].since)
+            let task = try #require(
+                await swarm.store.allTasks.first { $0.serviceName == "db" && $0.isServing }
+            )
+            let outage = await swarm.session.snapshot().wallTime(of: task.status.timestamp) - since
+            #expect(outage > .seconds(600))
+            #expect(
+                abs(outage.nanoseconds / 1_000_000 - Int64(downtime[2][0].milliseconds)) < 1_000
+            )
         }
     }
 
@@ -98,7 +105,8 @@ struct HistoryTests {
             let advice = "node3 is not retired yet. To continue, run: skep retire node3"
             let reminders = await swarm.session.changes().reminders
             #expect(reminders.map { $0.english.hasSuffix(advice) } == [true])
-            #expect(await swarm.skep("operations resume drain/node3").text.contains(advice))
+            let resumed = await swarm.skep("operations resume drain/node3").text
+            #expect(resumed.contains(advice), "\(resumed)")
             #expect(await swarm.skep("history").text.contains(advice))
             #expect(await swarm.skep("retire node3 --yes").code == 0)
             #expect(await !swarm.skep("history").text.contains(advice))
