@@ -71,20 +71,49 @@ package struct ChangeList: Sendable {
             since: .zero + (first - snapshot.epoch),
             known
         )
-        let others = derived.filter { event in
-            let time = snapshot.wallTime(of: event.origin?.storedAt ?? event.moment)
-            return !own.contains { $0.explains(event, at: time) }
+        let others = Self.unexplained(derived, by: own, in: snapshot).map {
+            Change($0, at: snapshot.wallTime(of: $0.moment))
         }
-        changes =
-            (own.filter { $0.state == .running || $0.entry?.updatedAt ?? first >= first }
-            + others.map { Change($0, at: snapshot.wallTime(of: $0.moment)) })
-            .sorted { $0.position < $1.position }
+        let recent = zip(own, entries).filter { $0.state == .running || $1.updatedAt >= first }
+        changes = (recent.map(\.0) + others).sorted { $0.position < $1.position }
         let rehearsal = snapshot.origin.map { origin -> LocalizedText in
             let time = Age.date(nanoseconds: snapshot.wallTime(of: origin.takenAt).nanoseconds)
             return
                 "These changes were rehearsed on a simulated copy of \(origin.name), taken at \(time) UTC."
         }
         caveat = rehearsal ?? snapshot.hiddenRecordsWarning
+    }
+
+    /// Returns the events that no change by skep has caused, with one event for each update.
+    private static func unexplained(
+        _ events: [ClusterEvent],
+        by own: [Change],
+        in snapshot: ClusterSnapshot
+    ) -> [ClusterEvent] {
+        var seenEffects = Array(repeating: Set<String>(), count: own.count)
+        var others: [ClusterEvent] = []
+        for event in events.sorted(by: { $0.moment < $1.moment }) {
+            let time = snapshot.wallTime(of: event.origin?.storedAt ?? event.moment)
+            let cause = own.indices.first {
+                own[$0].explains(event, at: time, after: seenEffects[$0])
+            }
+            if let cause {
+                if let effect = event.effect { seenEffects[cause].insert(effect) }
+            } else {
+                others.append(event)
+            }
+        }
+        // Only the start of an update shows a restart, but a new spec has its own event.
+        let releases = Dictionary(
+            grouping: others.filter { $0.attributes["image.new"] != nil },
+            by: \.subject
+        )
+        return others.filter { event in
+            event.origin?.effect != "updating"
+                || releases[event.subject, default: []].allSatisfy {
+                    max($0.moment - event.moment, event.moment - $0.moment) > .seconds(5)
+                }
+        }
     }
 
     private static func states(of entries: [ChangeEntry], _ claims: [Claim], in store: Store)
@@ -106,6 +135,13 @@ package struct ChangeList: Sendable {
             if !isUpdating, !changedLater.isDisjoint(with: objects) { states[index] = .interrupted }
         }
         return states
+    }
+}
+
+extension ClusterEvent {
+    /// The item that ``ChangeEntry/effects`` has if skep has caused the event.
+    fileprivate var effect: String? {
+        origin?.effect.map { ChangeEntry.effect(on: attributes["name"] ?? "", $0) }
     }
 }
 
@@ -138,8 +174,10 @@ extension ChangeList.Change {
         )
     }
 
-    /// Whether this change by skep has caused the event.
-    fileprivate func explains(_ event: ClusterEvent, at time: WallTime) -> Bool {
+    /// Whether this change by skep has caused the event, given the effects of its earlier events.
+    fileprivate func explains(_ event: ClusterEvent, at time: WallTime, after seen: Set<String>)
+        -> Bool
+    {
         guard let entry, let origin = event.origin, let name = event.attributes["name"] else {
             return false
         }
@@ -152,9 +190,10 @@ extension ChangeList.Change {
             isOpen || time <= entry.updatedAt + tolerance, entry.subjects.contains(name)
         else { return false }
         if let author = origin.author { return author == entry.author }
-        return origin.effect.map {
-            isOpen || entry.effects.contains(ChangeEntry.effect(on: name, $0))
-        } ?? false
+        guard let effect = event.effect else { return false }
+        if isOpen { return true }
+        // After the change has ended, a repetition of its effect comes from another client.
+        return entry.effects.contains(effect) && (time <= entry.updatedAt || !seen.contains(effect))
     }
 
     package var role: StyleRole {

@@ -38,18 +38,7 @@ package struct PastEvents {
         -> [ClusterEvent]
     {
         let past = Self(withoutTasks: cluster, since: start, known)
-        let requested = past.events.filter { $0.origin != nil }
-        let specChanges = Dictionary(
-            grouping: requested.filter { $0.attributes["image.new"] != nil },
-            by: \.subject
-        )
-        // Only the start of an update shows a restart, or a release that Swarm has forgotten.
-        let dated = requested.filter { event in
-            event.origin?.effect != "updating"
-                || specChanges[event.subject, default: []].allSatisfy {
-                    max($0.moment - event.moment, event.moment - $0.moment) > .seconds(5)
-                }
-        }
+        let dated = past.events.filter { $0.origin != nil }
         let reported = dated.filter { $0.origin?.effect == "image" }
         return dated
             + past.undated.filter { release in

@@ -216,6 +216,30 @@ struct HistoryCommandTests {
         }
     }
 
+    @Test func `a restart by docker right after one by skep is listed`() async throws {
+        try await FastSwarm.play { swarm in
+            try await swarm.create("web", image: "plain:1")
+            _ = await swarm.skep("restart web")
+            let entry = try #require(await swarm.entries.last)
+            let service = try #require(await swarm.store.service(named: "web"))
+            let times = [entry.startedAt, entry.updatedAt + .seconds(1)]
+            let events = times.map {
+                EngineEvent(
+                    type: "service",
+                    action: "update",
+                    id: service.id.description,
+                    attributes: ["name": "web", "updatestate.new": "updating"],
+                    time: $0
+                )
+            }
+            let cluster = ClusterState(await swarm.session.snapshot(), receivedAt: .now)
+            let restarts = ChangeList(cluster, events).changes.filter {
+                $0.title.english == "web: an update or a restart began"
+            }
+            #expect(restarts.map(\.time) == [times[1]])
+        }
+    }
+
     @Test func `a key leaves an entry with its result, which the console lists`() async throws {
         try await FastSwarm.play { swarm in
             try await swarm.create("db", image: "plain:slow")

@@ -24,7 +24,8 @@ package final class RandomUser {
     private static let commands = [
         "dashboard", "services", "nodes", "tasks", "stacks", "networks", "volumes", "images",
         "configs", "secrets", "managers",
-        "events", "history", "status", "operations", "messages", "swarm", "zones", "disks", "top", "rebalance",
+        "events", "history", "status", "operations", "messages", "swarm", "zones", "disks", "top",
+        "rebalance",
         "logs gallery_accesslog", "logs numbers_numbers-api", "logs numbers", "logs node3",
         "rollout numbers_numbers-api", "rollout history numbers", "why todo_todo-db",
         "what-if drain node3",
