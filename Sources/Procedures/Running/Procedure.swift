@@ -86,6 +86,10 @@ package struct RunContext: Sendable {
             try await progress.confirm("Run \(console.line)?")
         }
         let recorder = HistoryRecorder(title: procedure.title, note: note)
-        return try await recorder.record(to: progress) { try await procedure.run(in: self) }
+        return try await recorder.record(to: progress) {
+            var outcome = try await procedure.run(in: self)
+            if wait.isDetached { outcome.isDetached = true }
+            return outcome
+        }
     }
 }

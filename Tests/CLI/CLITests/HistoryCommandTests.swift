@@ -79,6 +79,27 @@ struct HistoryCommandTests {
         }
     }
 
+    @Test func `an activation ends an outage, but not that of a crashing service`() async throws {
+        try await FastSwarm.play { swarm in
+            try await swarm.create("web", image: "plain:1") {
+                $0.task.placement.constraints = ["node.hostname==node2"]
+            }
+            try await swarm.create("db", image: "plain:slow") {
+                $0.task.placement.constraints = ["node.hostname==node3"]
+            }
+            _ = await swarm.skep("set image web=plain:crash")
+            _ = await swarm.skep("drain node3 --stop-in-place db")
+            _ = await swarm.skep("activate node3")
+            let entry = try #require(await swarm.entries.last)
+            #expect(entry.title == "activate node3")
+            #expect(entry.downtime.map(\.service) == ["db"])
+            #expect(entry.downtime.first?.milliseconds ?? 0 >= 15_000)
+
+            _ = await swarm.skep("drain node1 --now -d")
+            #expect(await swarm.entries.last?.result == .sent)
+        }
+    }
+
     @Test func `an undo has the whole outage of a release that crashes`() async throws {
         try await FastSwarm.play { swarm in
             try await swarm.create("web", image: "plain:1")

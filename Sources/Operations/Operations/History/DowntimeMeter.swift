@@ -15,6 +15,8 @@ package struct DowntimeMeter: Sendable {
         var wasDown = false
         /// Whether the change has written to the service or to its node.
         var isAffected = true
+        /// Whether the service's task was waiting for a node when the change wrote to one.
+        var awaitsNode = false
     }
 
     /// Swarm deletes old tasks, so a longer loop can hide a time in which the service worked.
@@ -71,14 +73,21 @@ package struct DowntimeMeter: Sendable {
 
     /// The services that were down, by name.
     package var downtime: [Downtime] {
-        watches.values.filter { $0.isAffected || $0.downtime.since == nil }.map(\.downtime)
-            .filter { $0 != Downtime(service: $0.service) }
-            .sorted { $0.service < $1.service }
+        watches.values.filter { $0.isAffected || $0.awaitsNode && $0.downtime.since == nil }.map(
+            \.downtime
+        )
+        .filter { $0 != Downtime(service: $0.service) }
+        .sorted { $0.service < $1.service }
     }
 
     /// Starts to measure the services that a write can stop, given the cluster before it.
     package mutating func include(_ command: ClusterCommand, in snapshot: ClusterSnapshot) {
         let store = snapshot.store
+        if case .updateNode = command {
+            for id in watches.keys where store.tasks(of: id).contains(where: \.isRefused) {
+                watches[id]?.awaitsNode = true
+            }
+        }
         for service in command.affectedServices(in: store).compactMap({ store.service($0) }) {
             watches[service.id]?.isAffected = true
             guard watches[service.id] == nil,
