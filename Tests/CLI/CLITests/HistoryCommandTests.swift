@@ -88,7 +88,7 @@ struct HistoryCommandTests {
                 $0.task.placement.constraints = ["node.hostname==node3"]
             }
             _ = await swarm.skep("set image web=plain:crash")
-            _ = await swarm.skep("drain node3 --stop-in-place db")
+            _ = await swarm.skep("drain node3 --now")
             _ = await swarm.skep("activate node3")
             let entry = try #require(await swarm.entries.last)
             #expect(entry.title == "activate node3")
