@@ -50,6 +50,11 @@ struct LogMerger: Sendable {
                         "skep: --level leaves out lines whose numeric level skep does not know, and they may be errors. Use --grep instead."
                     )
                 }
+                if feed.hasUnsearchedLine {
+                    progress.warnOnce(
+                        "skep: --grep leaves out lines for which the pattern needs too many steps, and they may match. Use fewer repeats, such as .*"
+                    )
+                }
                 if !entries.isEmpty, try !deliver(entries) { return false }
             }
             return true

@@ -49,6 +49,8 @@ package struct LogFeed: Sendable {
     private var cluster: ClusterState
     /// Whether the level has left out a line whose own level skep cannot read.
     package private(set) var hasDroppedUnknownLevel = false
+    /// Whether the pattern has left out a line that it could not search to its end.
+    package var hasUnsearchedLine: Bool { search?.hasReachedLimit == true }
     private var known: Set<LogRequest.Target> = []
     /// The names of the tasks that were seen, because Swarm prunes tasks while their lines arrive.
     private var names: [TaskID: Names] = [:]

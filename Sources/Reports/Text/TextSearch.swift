@@ -10,8 +10,6 @@ package struct TextSearch: Hashable, Sendable {
     }
 
     private let means: Means
-    /// Faster patterns that together match the same texts, but at other ranges.
-    private var shortcuts: [RegularExpression]?
     /// The reason why the regular expression is invalid.
     ///
     /// The search is then empty.
@@ -46,40 +44,10 @@ package struct TextSearch: Hashable, Sendable {
                 pattern.isEmpty
                 ? .substring(ByteSearch("")) : .pattern(try RegularExpression(pattern))
             problem = nil
-            shortcuts = try? Self.alternatives(of: pattern).map {
-                try RegularExpression(Self.withoutLeadingRepeat($0))
-            }
         } catch {
             means = .substring(ByteSearch(""))
             problem = Self.message(for: error, in: pattern)
         }
-    }
-
-    /// Splits `a|b`, so that a slow alternative cannot use up the steps of the others.
-    private static func alternatives(of pattern: String) -> [Substring] {
-        // Options, verbs and quotes change the meaning of the text after them.
-        if pattern.contains(#/\(\?[^:=!]|\(\*|\\[Qc]|\[:/#) { return [pattern[...]] }
-        var found: [Substring] = []
-        var start = pattern.startIndex
-        var depth = 0
-        for token in pattern.matches(of: #/\\.|\[\^?\]?(?:\\.|[^\]\\])*\]|[()|]/#) {
-            if token.output == "(" { depth += 1 }
-            if token.output == ")" { depth -= 1 }
-            guard token.output == "|", depth == 0 else { continue }
-            found.append(pattern[start..<token.range.lowerBound])
-            start = token.range.upperBound
-        }
-        return found + [pattern[start...]]
-    }
-
-    /// Turns `\S+rror` or `(\S+)rror` into `(?<=\S)rror`, and `\S*rror` into `rror`.
-    ///
-    /// PCRE2 tries the repeat at each position of a word, and a line of JSON is one long word.
-    private static func withoutLeadingRepeat(_ pattern: Substring) -> String {
-        let start = #/(\(?)(\\[dDsSwW]|\.|\[\^?(?:[^\[\]\\^]|\\[dsw.])+\])([+*])(\)?)(?![+?*{])/#
-        guard let match = pattern.prefixMatch(of: start), match.1.isEmpty == match.4.isEmpty
-        else { return String(pattern) }
-        return (match.3 == "+" ? "(?<=\(match.2))" : "") + pattern[match.range.upperBound...]
     }
 
     /// Shortens and translates the errors that appear while a pattern is being typed.
@@ -120,6 +88,11 @@ package struct TextSearch: Hashable, Sendable {
         return false
     }
 
+    /// Whether a regular expression has needed too many steps for a text, which then did not match.
+    package var hasReachedLimit: Bool {
+        if case .pattern(let pattern) = means { pattern.hasReachedLimit } else { false }
+    }
+
     /// Whether the text matches.
     ///
     /// An empty search matches every text.
@@ -127,7 +100,7 @@ package struct TextSearch: Hashable, Sendable {
         switch means {
         case .substring(let search): search.isFound(in: text)
         case .scattered(let search): search.isScattered(in: text)
-        case .pattern(let pattern): (shortcuts ?? [pattern]).contains { $0.isFound(in: text) }
+        case .pattern(let pattern): pattern.isFound(in: text)
         }
     }
 
