@@ -113,7 +113,7 @@ let support = layer(
         library("YAMLText", ["CYAML"]),
         library("Ciphers", ["COpenSSL"]),
         library("Decompression", ["CZlib", "CZstd"]),
-        library("TarArchives", ["Ciphers"]),
+        library("TarArchives", ["Basics", "Ciphers"]),
         library("TLS", ["COpenSSL", "Ciphers", nioCore]),
     ]
 )

@@ -21,7 +21,7 @@ struct TerminalText: ExpressibleByStringLiteral {
         string = ""
         for scalar in raw.unicodeScalars {
             if Self.isUnsafe(scalar) {
-                string += "\\u" + ("000" + String(scalar.value, radix: 16)).suffix(4)
+                string += "\\u" + scalar.value.hexadecimal(width: 4).suffix(4)
             } else {
                 string.unicodeScalars.append(scalar)
             }

@@ -20,8 +20,9 @@ package func goQuoted(_ text: String) -> String {
 }
 
 /// Percent-encodes a path segment or query value, except for unreserved characters.
+///
+/// Only the full Foundation has calls for this and its inverse, and it would link ICU into the binary.
 package func percentEncoded(_ text: String) -> String {
-    let digits = Array("0123456789ABCDEF".utf8)
     var bytes: [UInt8] = []
     for byte in text.utf8 {
         switch byte {
@@ -30,7 +31,7 @@ package func percentEncoded(_ text: String) -> String {
             UInt8(ascii: "_"), UInt8(ascii: "~"):
             bytes.append(byte)
         default:
-            bytes += [UInt8(ascii: "%"), digits[Int(byte >> 4)], digits[Int(byte & 15)]]
+            bytes += "%\(byte.hexadecimal(width: 2).uppercased())".utf8
         }
     }
     return String(decoding: bytes, as: UTF8.self)

@@ -72,6 +72,8 @@ extension WallTime {
 }
 
 /// Parses the fields of an RFC 3339 time from left to right.
+///
+/// `strptime` has no fractions, and `Date` cannot hold nanoseconds.
 private struct TimeReader {
     private var rest: Substring.UTF8View
 

@@ -1,3 +1,4 @@
+import Basics
 import Ciphers
 
 /// Verifies the backup of a volume, as it is written or before it is restored.
@@ -33,9 +34,7 @@ package struct VolumeArchive {
     package init() {}
 
     /// The SHA-256 of all bytes so far, as `sha256sum` prints it.
-    package var checksum: String {
-        hasher.digest.map { String($0 >> 4, radix: 16) + String($0 & 15, radix: 16) }.joined()
-    }
+    package var checksum: String { hasher.digest.hexadecimal }
 
     /// Whether skep has written the archive, so that its contents could be verified too.
     package var hasChecksum: Bool { !trailer.isEmpty }

@@ -1,4 +1,5 @@
 import Basics
+import SwarmModel
 import YAMLText
 
 /// A value in the catalog file, with its location.
@@ -82,14 +83,10 @@ struct CatalogField {
 
     /// Parses a size such as `73MB`, `1.2GB` or `900kB`, or a number of bytes.
     func size() throws(ImageCatalogError) -> Int64 {
-        let text = try text()
-        let units: [(String, Double)] = [("kB", 1e3), ("MB", 1e6), ("GB", 1e9), ("B", 1), ("", 1)]
-        for (unit, factor) in units where text.hasSuffix(unit) {
-            if let number = Double(text.dropLast(unit.count)), number >= 0, number * factor < 1e15 {
-                return Int64(number * factor)
-            }
+        guard let size = ByteSize.decimal(try text(), atMost: 1_000_000_000_000_000) else {
+            throw expected("a size such as 73MB")
         }
-        throw expected("a size such as 73MB")
+        return size
     }
 
     func rate() throws(ImageCatalogError) -> Double {

@@ -166,6 +166,8 @@ extension ShellUtilities {
     // MARK: - stat, find, du
 
     /// Returns a stable inode number for a path.
+    ///
+    /// ``FNV`` has 64 bits, and would change the numbers in stored clusters.
     private static func number(of path: String) -> UInt32 {
         path.utf8.reduce(2_166_136_261) { ($0 ^ UInt32($1)) &* 16_777_619 } & 0xFF_FFFF
     }

@@ -28,6 +28,17 @@ package enum ByteSize {
         return whole(number * power)
     }
 
+    /// Parses a size in powers of 1000, as Docker prints it: `73MB`, `107.4 GB` or `4096`.
+    package static func decimal(_ text: String, atMost limit: Int64) -> Int64? {
+        let digits = text.prefix { $0.isDigit || $0 == "." }
+        let units = ["": 1.0, "b": 1, "kb": 1e3, "mb": 1e6, "gb": 1e9, "tb": 1e12, "pb": 1e15]
+        let unit = text.dropFirst(digits.count).filter { $0 != " " }.lowercased()
+        guard let number = Double(digits), let factor = units[unit],
+            number * factor <= Double(limit)
+        else { return nil }
+        return Int64((number * factor).rounded())
+    }
+
     /// Truncates to an integer.
     ///
     /// An overflow gives the minimum value, as on the CPUs that Docker runs on.

@@ -32,7 +32,7 @@ package struct SSHDestination: Hashable, Sendable, CustomStringConvertible {
     /// Only newer versions of `ssh` reject them in host names.
     private static let shellCharacters = Set("'`\"$\\;&<>|(){}".utf8)
 
-    /// Parses the text after `ssh://`.
+    /// Parses the text after `ssh://` with docker's errors, where `URLComponents` returns only `nil`.
     init(_ rest: String) throws(AttachError) {
         if let mark = rest.firstIndex(of: "#") {
             let fragment = rest[rest.index(after: mark)...]

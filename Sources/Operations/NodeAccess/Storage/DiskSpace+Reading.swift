@@ -42,15 +42,7 @@ extension DiskSpace {
         }
     }
 
-    /// Parses a size in Docker's format, such as `107.4 GB`, or a plain number.
-    private static func bytes(_ text: String) -> Int64? {
-        let digits = text.prefix { $0.isNumber || $0 == "." }
-        let units = ["": 1.0, "b": 1, "kb": 1e3, "mb": 1e6, "gb": 1e9, "tb": 1e12, "pb": 1e15]
-        let unit = text.dropFirst(digits.count).filter { $0 != " " }.lowercased()
-        guard let number = Double(digits), let factor = units[unit], number * factor <= Double(most)
-        else { return nil }
-        return Int64(exactly: (number * factor).rounded())
-    }
+    private static func bytes(_ text: String) -> Int64? { ByteSize.decimal(text, atMost: most) }
 
     /// Returns the fullest disk in the output of `df -Pk PATHS`, which that of `df -Pi PATHS` can follow.
     ///

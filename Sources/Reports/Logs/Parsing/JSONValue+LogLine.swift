@@ -59,7 +59,7 @@ extension JSONValue {
             case "\n": result += "\\n"
             case "\r": result += "\\r"
             case "\t": result += "\\t"
-            case ..<" ": result += "\\u00" + String(scalar.value + 0x100, radix: 16).dropFirst()
+            case ..<" ": result += "\\u" + scalar.value.hexadecimal(width: 4)
             default: result.unicodeScalars.append(scalar)
             }
         }
