@@ -32,8 +32,14 @@ enum BackupFile {
             )
         }
         // An extracted file works too, so that it can be edited.
+        let member = SingleFileArchive.file(named: SwarmBackup.fileName, in: bytes)
+        // JSON has no zero bytes, and every tar archive has some.
+        guard member != nil || !bytes.contains(0) else {
+            throw RunError(
+                "\(path): the file is damaged or is not a skep backup. Use an archive with \(SwarmBackup.fileName), or that file in UTF-8."
+            )
+        }
         do {
-            let member = SingleFileArchive.file(named: SwarmBackup.fileName, in: bytes)
             return try SwarmBackup(json: Array(TextFile.text(of: member ?? bytes).utf8))
         } catch { throw RunError("\(path): \(error)") }
     }

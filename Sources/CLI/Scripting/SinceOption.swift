@@ -15,7 +15,10 @@ enum SinceOption {
     }
 
     static func moment(_ text: String, in snapshot: ClusterSnapshot) -> Moment? {
-        if let time = WallTime(rfc3339: text) { return .zero + (time - snapshot.epoch) }
+        if let time = WallTime(rfc3339: text) {
+            // No log is older than 1970, and the distance to a much earlier time overflows.
+            return .zero + (max(time, WallTime(nanoseconds: 0)) - snapshot.epoch)
+        }
         return TimeLimit(argument: text).map { snapshot.now - $0.duration }
     }
 }

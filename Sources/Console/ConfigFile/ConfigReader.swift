@@ -220,9 +220,8 @@ package struct ConfigReader {
 
     /// An error must not turn a read-only cluster into a writable one.
     private mutating func keepLostReadOnlySettings(in bytes: [UInt8]) {
-        guard let source = try? TextFile.text(of: bytes) else {
-            return configuration.defaults.assumeReadOnly()
-        }
+        // The keys are ASCII, so without its zero bytes, a file in any encoding shows them.
+        let source = String(decoding: bytes.filter { $0 != 0 }, as: UTF8.self)
         for context in readOnly.contextsWithLostSetting(in: source) {
             if let context {
                 configuration.contexts[context]?.assumeReadOnly()

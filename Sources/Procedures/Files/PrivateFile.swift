@@ -13,7 +13,12 @@ package struct PrivateFile: Sendable {
         guard stat(path, &existing) != 0 || existing.st_mode & S_IFMT == S_IFREG else {
             throw RunError("cannot write \(path): it is not a regular file")
         }
-        do { file = try AtomicFile(for: path) } catch { throw Self.failure(error, path) }
+        // A rename would replace a symbolic link, instead of the file that it points to.
+        let target = realpath(path, nil)
+        defer { free(target) }
+        let isLink = lstat(path, &existing) == 0 && existing.st_mode & S_IFMT == S_IFLNK
+        let final = isLink ? target.map { String(cString: $0) } ?? path : path
+        do { file = try AtomicFile(for: final) } catch { throw Self.failure(error, path) }
     }
 
     /// `check` gets the path of the complete new file, and throws to keep the previous one.

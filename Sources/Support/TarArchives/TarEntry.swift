@@ -48,8 +48,13 @@ package struct TarEntry: Sendable {
     /// Seconds since 1970.
     package var modified: Int { number(136..<148) }
 
+    /// Whether the contents are a map of the holes and the data between them.
+    package var isSparse: Bool {
+        type == "S" || records.keys.contains { $0.hasPrefix("GNU.sparse") }
+    }
+
     var kind: Kind {
-        if records.keys.contains(where: { $0.hasPrefix("GNU.sparse") }) { return .unsupported }
+        if isSparse { return .unsupported }
         return switch type {
         case "0", "\0": .file
         case "1": .hardLink

@@ -241,7 +241,10 @@ private final class YAMLParser {
         if parser.error == YAML_READER_ERROR {
             let line = bytes.prefix(parser.problem_offset).count { $0 == UInt8(ascii: "\n") } + 1
             let location = YAMLLocation(line: line, column: 1)
-            if problem.hasPrefix("control characters") { return failure(problem, at: location) }
+            // A zero byte is a part of a character in UTF-32, or in UTF-16 without a byte order mark.
+            if problem.hasPrefix("control characters"), parser.problem_value != 0 {
+                return failure(problem, at: location)
+            }
             let encoding = parser.encoding == YAML_UTF8_ENCODING ? "UTF-8" : "UTF-16"
             return YAMLError(
                 kind: .encoding,

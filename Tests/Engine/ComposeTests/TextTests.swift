@@ -35,10 +35,8 @@ import Testing
             (Array("a: 1\nb: ".utf8) + [0xC3, 0x28], "a.yml:2: the file is not valid UTF-8"),
             ([0xFF, 0xFE, 0x61], "a.yml:1: the file is not valid UTF-16"),
             ([0xFE, 0xFF, 0xD8, 0x00, 0x00, 0x61], "a.yml:1: the file is not valid UTF-16"),
-            (
-                [0xFF, 0xFE, 0, 0, 0x61, 0, 0, 0],
-                "a.yml:1:1: yaml: control characters are not allowed"
-            ),
+            ([0xFF, 0xFE, 0, 0, 0x61, 0, 0, 0], "a.yml:1: the file is not valid UTF-16"),
+            ([0x61, 0, 0x3A, 0], "a.yml:1: the file is not valid UTF-8"),
         ]
         for (bytes, expected) in cases {
             let error = #expect(throws: ComposeError.self) { try hostname(bytes) }

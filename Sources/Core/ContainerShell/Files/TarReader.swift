@@ -31,6 +31,11 @@ struct TarReader {
                 )
             }
             guard case .entry(let member) = pieces.first else { continue }
+            if member.isSparse {
+                throw .archive(
+                    "archive/tar: the archive has a sparse file: create it without --sparse"
+                )
+            }
             guard member.size <= rest.count else { throw .archive("unexpected EOF") }
             let contents = take(TarEntry.paddedSize(member.size))
             _ = parser.parse(contents)

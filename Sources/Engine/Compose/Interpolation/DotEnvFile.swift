@@ -123,6 +123,7 @@ struct DotEnvFile {
         var result = ""
         while let next = rest.popFirst() {
             if next == quote { return result }
+            if next == "\r", rest.first == "\n" { continue }
             if next == "\n" { location.line += 1 }
             guard next == "\\", let escaped = rest.first, escaped != "\n" else {
                 result.unicodeScalars.append(next)
