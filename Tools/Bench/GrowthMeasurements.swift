@@ -26,7 +26,12 @@ extension Measurement {
         let times = try (Extent.isQuick ? [6] : [30, 300]).map { count in
             let swarm = try UsedSwarm(services: count, subject)
             defer { swarm.close() }
-            return try rows.map { try time($0, swarm) }
+            return try rows.map { row in
+                let seconds = try time(row, swarm)
+                // The whole run takes half an hour.
+                BenchProgram.complain("# \(count) services: \(row.line): \(Int(seconds * 1e3)) ms")
+                return seconds
+            }
         }
         return rows.indices.flatMap { index in
             let name = "growth-\(place)-\(rows[index].name)"

@@ -93,10 +93,10 @@ struct EffectRunner {
 
         case .openLogs(let request, let id): open(request, as: id)
         case .closeLogs(let id): streams.removeValue(forKey: id)?.cancel()
-        case .sampleErrors(let tasks):
+        case .sampleErrors(let tasks, let id):
             beside(&group) {
                 let sample = await $0.session.sampleErrors(of: tasks, within: ErrorSample.timeout)
-                $0.inbox.post(.errorSample(sample))
+                $0.inbox.post(.errorSample(id, sample))
             }
 
         case .forecast(let request, let id):

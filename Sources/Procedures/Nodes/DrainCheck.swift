@@ -87,6 +87,7 @@ struct DrainCheck {
             !explained.contains(warning.service ?? "")
                 && !refused.contains { $0.cause == warning.cause && $0.service == warning.service }
         }
+        risks += Risk.spreadReleases(from: node, besides: risks, in: snapshot)
     }
 
     /// Prints each refused risk, and the ways around it.

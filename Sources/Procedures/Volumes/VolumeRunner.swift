@@ -37,17 +37,19 @@ struct VolumeRunner: Sendable {
             of: [plan],
             await NodeEngines.inventories(for: [plan.service], in: nodes.session)
         )
-        if isDescribed { return estimate.bytes }
-        let size = estimate.bytes.map(Self.text) ?? "size unknown"
-        progress.note(
-            "\(name): move \(plan.volumes.joined(separator: ", ")) (\(size)) from \(plan.source.displayName) to \(plan.target.displayName)"
-        )
-        if let warning = plan.otherCopiesWarning { progress.warn(warning) }
+        if !isDescribed {
+            let size = estimate.bytes.map(Self.text) ?? "size unknown"
+            progress.note(
+                "\(name): move \(plan.volumes.joined(separator: ", ")) (\(size)) from \(plan.source.displayName) to \(plan.target.displayName)"
+            )
+        }
+        if let warning = plan.otherCopiesWarning { progress.warnOnce(warning) }
         if !plan.replaced.isEmpty {
-            progress.warn(
+            progress.warnOnce(
                 "The old copy of \(plan.replaced.joined(separator: ", ")) on \(plan.target.displayName) will be replaced."
             )
         }
+        if isDescribed { return estimate.bytes }
         guard let bytes = estimate.bytes, let rate = estimate.rate else {
             let cause =
                 estimate.bytes == nil

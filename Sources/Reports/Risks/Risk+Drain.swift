@@ -36,6 +36,34 @@ extension Risk {
         .namingUsers(in: store)
     }
 
+    /// Warns of the good tasks that a drain replaces with a failed release, apart from those of `losses`.
+    ///
+    /// A forecast can end before such a replacement fails.
+    package static func spreadReleases(
+        from node: Node,
+        besides losses: [Risk],
+        in snapshot: ClusterSnapshot
+    )
+        -> [Risk]
+    {
+        let store = snapshot.store
+        return replicatedServices(on: node, in: store).filter { service in
+            guard service.updateStatus?.state == .paused,
+                !losses.contains(where: { $0.service == service.name }),
+                ServiceDiagnosis(of: service, in: snapshot).taskHealth >= .degraded
+            else { return false }
+            return service.workingTasks(in: store).contains {
+                $0.nodeID == node.id && !RolloutTracker.isClean($0, for: service)
+            }
+        }.map {
+            Risk(
+                .failing,
+                "\($0.name): a working task is replaced with the release that has failed",
+                service: $0.name
+            )
+        }
+    }
+
     /// Returns the risks of a safe drain, for its dialog and its subcommand.
     ///
     /// Without the forecast of the drain, these are the risks that the cluster's state shows.

@@ -16,8 +16,8 @@ package indirect enum ConsoleEffect: Hashable, Sendable {
     /// Deliver lines with ``ConsoleMessage/logLines(_:_:ended:)`` until closed.
     case openLogs(LogRequest, LogStreamID)
     case closeLogs(LogStreamID)
-    /// Read the tasks' last lines and reply with ``ConsoleMessage/errorSample(_:)``.
-    case sampleErrors([TaskID])
+    /// Read the tasks' last lines and reply with ``ConsoleMessage/errorSample(_:_:)``.
+    case sampleErrors([TaskID], LogStreamID)
     /// Load the object's Engine API JSON and reply with ``ConsoleMessage/json(_:_:)``.
     case loadJSON(ObjectReference)
     /// Load the JSON of the objects that make up a composite object, such as a stack.

@@ -52,7 +52,7 @@ package indirect enum ConsoleMessage: Sendable {
     /// The events before the first snapshot, oldest first.
     case pastEvents([ClusterEvent])
     case changes(ChangeList)
-    case errorSample(ErrorSample)
+    case errorSample(LogStreamID, ErrorSample)
     /// New output from a plugin, and its exit code once it exits.
     case pluginOutput(OperationID, [SafeText], status: Int32?)
     /// New output from a docker command line, and its exit code once it exits.

@@ -17,7 +17,7 @@ struct ErrorSampleFeature: ConsoleFeature {
     private var selected: [SampledTasks] = []
     /// The logs that were due at the last look, and have not been requested yet.
     private var unread: [TaskID] = []
-    private var isReading = false
+    private(set) var read: LogStreamID?
     /// The time at which to look for a log that is due, or `nil` to look at once.
     private var nextLook: WallTime?
     private(set) var errors: [ServiceID: ReleaseErrors] = [:]
@@ -25,9 +25,9 @@ struct ErrorSampleFeature: ConsoleFeature {
     static func update(_ event: FeatureEvent, in model: inout ConsoleModel) -> [ConsoleEffect] {
         switch event {
         // The response to a read from before a rewind is dropped.
-        case .received(.errorSample(let read)) where model.errorSample.isReading:
-            model.errorSample.sample.merge(read)
-            model.errorSample.isReading = false
+        case .received(.errorSample(let id, let sample)) where id == model.errorSample.read:
+            model.errorSample.sample.merge(sample)
+            model.errorSample.read = nil
             compare(in: &model)
         case .rewound: model.errorSample = Self()
         case .sync: return sync(&model)
@@ -38,7 +38,7 @@ struct ErrorSampleFeature: ConsoleFeature {
 
     static func nextWake(in model: ConsoleModel) -> WallTime? {
         let feature = model.errorSample
-        return feature.isReading || feature.errors.isEmpty ? nil : feature.nextLook
+        return feature.read != nil || feature.errors.isEmpty ? nil : feature.nextLook
     }
 
     private static func sync(_ model: inout ConsoleModel) -> [ConsoleEffect] {
@@ -54,15 +54,16 @@ struct ErrorSampleFeature: ConsoleFeature {
             model.errorSample.subject = shown
             model.errorSample.nextLook = nil
         }
-        if model.errorSample.isReading { return [] }
+        if model.errorSample.read != nil { return [] }
         if model.errorSample.nextLook.map({ model.now >= $0 }) ?? true {
             look(at: shown, isWatched: showsReleases, in: &model)
         }
         let batch = model.errorSample.unread.prefix(SampledTasks.taskLimit)
         if batch.isEmpty { return [] }
         model.errorSample.unread.removeFirst(batch.count)
-        model.errorSample.isReading = true
-        return [.sampleErrors(Array(batch))]
+        let id = model.takeStreamID()
+        model.errorSample.read = id
+        return [.sampleErrors(Array(batch), id)]
     }
 
     /// Chooses the tasks, which reads every service and is too slow to repeat for each log.

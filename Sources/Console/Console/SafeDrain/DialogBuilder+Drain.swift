@@ -138,28 +138,9 @@ extension DialogBuilder {
         let losses = Risk.losses(on: node, draining: leaving, in: store)
         // A service that waits for the node has its own warning.
         let shown = (data + losses).filter { contents.awaitedNodes[$0.service ?? ""] == nil }
-        let spread = spreadReleases(from: node).filter { risk in
-            !losses.contains { $0.service == risk.service }
-        }
+        let spread = Risk.spreadReleases(from: node, besides: losses, in: cluster.snapshot)
         contents.risks = { _ in shown + spread }
         return (data + losses).map { $0.acceptance() }.uniqued()
-    }
-
-    /// A forecast can end before the replacement of a good task fails.
-    private func spreadReleases(from node: Node) -> [Risk] {
-        Risk.replicatedServices(on: node, in: store).filter { service in
-            service.updateStatus?.state == .paused
-                && cluster.diagnosis(of: service).taskHealth >= .degraded
-                && service.workingTasks(in: store).contains {
-                    $0.nodeID == node.id && !RolloutTracker.isClean($0, for: service)
-                }
-        }.map {
-            Risk(
-                .failing,
-                "\($0.name): a working task is replaced with the release that has failed",
-                service: $0.name
-            )
-        }
     }
 
     func action(

@@ -116,15 +116,20 @@ struct ReleaseErrorTests {
     @Test mutating func `the rollout screen shows the rates and the new messages`() throws {
         live.driver.command("rollout web")
         // The console has begun a read before the screen was opened.
-        live.driver.send(.errorSample(ErrorSample()))
-        var sample = ErrorSample()
-        for case .sampleErrors(let ids) in live.driver.takeAllEffects() {
+        live.driver.send(
+            .errorSample(try #require(live.driver.model.errorSample.read), ErrorSample())
+        )
+        for case .sampleErrors(let ids, let read) in live.driver.takeAllEffects() {
+            var sample = ErrorSample()
             for task in ids.compactMap({ live.store.task($0) }) {
                 let text = task.isDead ? "INFO saved" : "ERROR cannot save"
                 sample.store(lines(of: task) { _ in [text] }, of: task, at: live.world.now)
             }
+            var other = live.driver.model
+            live.driver.send(.errorSample(other.takeStreamID(), sample))
+            #expect(!live.text.contains("NEW ERRORS"), "the response to another read is ignored")
+            live.driver.send(.errorSample(read, sample))
         }
-        live.driver.send(.errorSample(sample))
         #expect(live.text.contains("UPDATED, NEW ERRORS"), "\(live.text)")
         #expect(live.text.contains(#/Errors 0 → \d\d a minute in each task \d\d× cannot save/#))
 
