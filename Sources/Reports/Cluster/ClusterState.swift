@@ -135,13 +135,18 @@ package struct ClusterState: Sendable {
         store.node(node)?.status.state == .down ? 0 : store.tally(on: node).running
     }
 
-    /// The number of running tasks without those that an update or a scale is about to stop.
-    package var runningReplicas: Int {
-        let surplus = serviceOrder.reduce(0) { sum, id in
+    /// The running and the desired tasks, without the extra ones of an update or a scale.
+    package var replicaTotals: (running: Int, desired: Int) {
+        var running = store.taskTally.running
+        var desired = store.taskTally.desired
+        for id in serviceOrder {
             let tally = store.tally(of: id)
-            return sum + max(0, tally.running - tally.desired)
+            let replicas = store.service(id)?.spec.mode.replicas.map { Int(clamping: $0) }
+            let own = min(tally.desired, replicas ?? .max)
+            running -= max(0, tally.running - own)
+            desired -= tally.desired - own
         }
-        return min(runningTasks, store.taskTally.running - surplus, store.taskTally.desired)
+        return (min(runningTasks, running, desired), desired)
     }
 
     /// Returns a standalone container, or `nil` if it no longer exists.

@@ -141,12 +141,12 @@ package struct EventLines: Sendable {
             case .served: "simulated cluster, served at \(source.name)"
             case .live: "live cluster \(source.name)"
             }
-        let desired = cluster.store.taskTally.desired
+        let (running, desired) = cluster.replicaTotals
         let nodes = "\(cluster.readyNodes) of \(cluster.nodeOrder.count) nodes ready"
         let time = Self.time(cluster.snapshot.now, in: cluster)
         var lines = [
             time
-                + " \(name): \(nodes), \(cluster.runningReplicas) of \(desired) tasks running".safe,
+                + " \(name): \(nodes), \(running) of \(desired) tasks running".safe,
             time + " \(cluster.snapshot.managers.sentence)".safe,
         ]
         for id in cluster.serviceOrder {

@@ -5,7 +5,6 @@ import Localization
 import Operations
 import Reports
 import SwarmModel
-import SwarmStore
 
 extension Painter {
     mutating func drawDashboard(_ dashboard: DashboardPage, in rect: Rect) {
@@ -22,7 +21,6 @@ extension Painter {
                 isFocused: isFocused,
                 showsAges: false
             )
-            drawCutCause(in: dashboard.services, layout.rect(of: .services))
         }
         if layout.isVisible(.nodes) {
             let isFocused = dashboard.focus == .nodes
@@ -44,24 +42,6 @@ extension Painter {
                 below: layout.rect(of: layout.isVisible(.services) ? .services : dashboard.focus)
             )
         }
-    }
-
-    /// Wraps the selected service's cause into the rows below a short list, if its column has cut it.
-    private mutating func drawCutCause(in table: TablePage, _ pane: Rect) {
-        let body = PaneLayout(pane).tableBody
-        let room = body.splitTop(table.visibleEntries(height: body.rows).count).rest
-        guard !room.isEmpty, let cluster = model.shownCluster,
-            let service = table.selection?.service.flatMap({ cluster.store.service($0) }),
-            let cause = cluster.diagnosis(of: service, now: model.clusterNow).briefCause(
-                among: model.findings.causes
-            ),
-            !grid.text.contains(cause.safe.string)
-        else { return }
-        let lines = Line(service.name.safe + ": " + cause.safe, .warn).wrapped(
-            toWidth: room.columns
-        )
-        var area = room.splitBottom(min(lines.count, room.rows)).bottom
-        draw(lines, in: &area)
     }
 
     /// Uses the pane's border, so that the finding stays in view however the rows are scrolled.

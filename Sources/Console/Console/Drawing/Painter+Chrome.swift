@@ -180,7 +180,7 @@ extension Painter {
     private func totals(isShort: Bool) -> [Line] {
         guard let cluster = known else { return [] }
         let total = cluster.nodeOrder.count
-        let (running, desired) = (cluster.runningReplicas, cluster.store.taskTally.desired)
+        let (running, desired) = cluster.replicaTotals
         let isChanging = running < desired && model.findings.problems.isEmpty
         let tasks: StyleRole = isChanging ? .progress : .text
         let caution = isBlind ? [Line("LAST KNOWN:", .bad)] : []

@@ -54,6 +54,7 @@ extension Painter {
         var legend: Line = [
             Span("─ old ", .oldVersion), Span("▂ prepare ", .progress), Span("▄ start ", .accent),
             Span("▆ monitor ", .ok), Span("━ new ", .ok), Span("✗ failed ", .dim),
+            Span("· none ", .dim),
         ]
         if view.rows.contains(where: { $0.row.overlap(at: $0.progress.now) != nil }) {
             legend += Span("═ both ", .accent)
@@ -61,10 +62,14 @@ extension Painter {
         if view.rows.contains(where: { !$0.row.stretches.allSatisfy(\.isSeen) }) {
             legend += Span("┄ unseen ", .dim)
         }
-        var area = view.layout.heading.splitLeft(columns.timeline.lowerBound).rest
+        let start = max(
+            0,
+            min(columns.timeline.lowerBound, view.layout.heading.columns + 1 - legend.width)
+        )
+        var area = view.layout.heading.splitLeft(start).rest
         while legend.width > area.columns + 1 { legend.spans.removeLast() }
         if view.period == nil || columns.timeline.isEmpty { legend = Line() }
-        let covered = columns.timeline.lowerBound..<columns.timeline.lowerBound + legend.width
+        let covered = start..<start + legend.width
         for (title, range) in columns.headings where !range.overlaps(covered) {
             write(title.localized, range, .heading, in: view.layout.heading)
         }

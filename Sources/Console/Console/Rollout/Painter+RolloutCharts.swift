@@ -51,14 +51,15 @@ extension Painter {
                 in: rect
             )
         }
-        // The marks come last, so that the next task does not cover them.
-        defer {
-            let tasks =
-                model.cluster?.store.tasks(of: progress.tracker.service.id, in: row.slot.slot) ?? []
-            for task in tasks where task.hasFailed && period.contains(task.status.timestamp) {
-                markFailure(at: task.status.timestamp)
-            }
+        let tasks =
+            model.cluster?.store.tasks(of: progress.tracker.service.id, in: row.slot.slot) ?? []
+        let failed = tasks.filter { $0.hasFailed && period.contains($0.status.timestamp) }
+        for task in failed
+        where task.meta.createdAt >= period.lowerBound && task.id != row.slot.old?.id {
+            if let start = task.milestones.running { fill(start, task.status.timestamp, "━", .bad) }
         }
+        // The marks come last, so that the next task does not cover them.
+        defer { for task in failed { markFailure(at: task.status.timestamp) } }
         guard let new = row.slot.new else { return }
         var moment = new.milestones.created
         for stretch in row.stretches {

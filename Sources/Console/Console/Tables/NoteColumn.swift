@@ -28,8 +28,8 @@ struct NoteColumn: Equatable, Sendable {
         var room = width
         for (index, column) in columns[...last].enumerated() {
             columns[index].rank = min(column.rank, Self.gaugeRank)
-            // On a narrow screen, gauges and totals stay only if the note leaves room for them.
-            if width < Self.wideTable, column.id.isUsage || [.cpus, .memory].contains(column.id) {
+            // Gauges and totals stay only if the note leaves room for them.
+            if column.id.isUsage || [.cpus, .memory].contains(column.id) {
                 columns[index].rank = Self.gaugeRank
                 continue
             }
@@ -52,7 +52,9 @@ struct NoteColumn: Equatable, Sendable {
                 columns[image].rank = columns[last].rank
             }
         }
-        let maximum = min(max(room, Self.widths.lowerBound), Self.widths.upperBound)
+        // The columns after a service's details need room too.
+        let limit = predecessor == .status ? Self.widths.upperBound : width
+        let maximum = min(max(room, Self.widths.lowerBound), limit)
         columns.insert(
             Column(
                 .note,

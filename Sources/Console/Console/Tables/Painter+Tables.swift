@@ -208,6 +208,7 @@ extension Painter {
             drawRow(row, layout, table, entry: entries[index], row: body.row + index, in: body)
             hits.add(body.rows(index..<index + 1), .row(table.firstRow(height: body.rows) + index))
         }
+        drawCutNotes(of: rows, layout, in: body.splitTop(rows.count).rest)
         if rows.isEmpty {
             let text = table.emptyText(
                 keymap: model.settings.keymap,
@@ -215,6 +216,19 @@ extension Painter {
             ).safe
             grid.write(text, row: body.row, column: body.column + 1, role: .dim, in: body)
         }
+    }
+
+    /// Wraps the notes that their column has cut into the room below a short list.
+    private mutating func drawCutNotes(of rows: [[CellText]], _ layout: ColumnLayout, in room: Rect)
+    {
+        guard !room.isEmpty,
+            let note = layout.locations.first(where: { $0.column.id == .note })?.location
+        else { return }
+        let lines = rows.filter { $0[note.index].text.width > note.width }.flatMap { row in
+            Line(row[0].text + ": " + row[note.index].text, .warn).wrapped(toWidth: room.columns)
+        }
+        var area = room.splitBottom(min(lines.count, room.rows)).bottom
+        draw(lines, in: &area)
     }
 
     private func cells(of entry: RowEntry, columns: [Column], reader: RowReader) -> [CellText] {

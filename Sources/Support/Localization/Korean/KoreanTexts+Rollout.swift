@@ -304,6 +304,8 @@ extension KoreanTexts {
             ▄ 시작
         ▆ monitor
             ▆ 관찰
+        · none
+            · 없음
         ━ new
             ━ 신규
         ═ both
