@@ -66,7 +66,7 @@ extension Prediction {
         text = lines.joined(separator: "\n")
         let flat = lines.map { $0.trimmingCharacters(in: .whitespaces) }.joined(separator: " ")
         isRejected = flat.contains(#/✗ (The change is )?rejected/#)
-        needsConsent = flat.contains(#/\[ Cancel \] +\[ [^\]]+ anyway \]/#)
+        needsConsent = flat.contains(#/\[ Cancel \].*\[ [^\]]+ anyway \]/#)
         warns = flat.contains("✗") || flat.contains("▲") || flat.contains("→ none")
         expectsStall = flat.contains(#/✗ (pending|fails repeatedly)/#)
         guard flat.contains("Expected result") else { return }

@@ -39,7 +39,7 @@ extension TerminalSession {
         if isStray || acceptsRisk || picture.isLit("[ Cancel ]")
             || !picture.contains("[ Cancel ]  [ \(button) ]")
         {
-            for _ in 0..<4 where !picture.isLit("[ \(button) ]") {
+            for _ in 0..<7 where !picture.isLit("[ \(button) ]") {
                 let before = picture.focus
                 try type("<tab>")
                 try wait(for: "another focus") { $0.focus != before }
@@ -120,7 +120,7 @@ extension TerminalPicture {
 
     /// The dialog's focused button, or an empty string if the input field has the focus.
     package var focus: String {
-        lines.filter { $0.contains("[ Cancel ]") }.flatMap { line in
+        lines.drop { !$0.contains("[ Cancel ]") }.prefix(2).flatMap { line in
             line.split(separator: "[").dropFirst().compactMap { part in
                 part.split(separator: "]").first.map { "[\($0)]" }
             }

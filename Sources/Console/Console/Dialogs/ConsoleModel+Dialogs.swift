@@ -88,7 +88,13 @@ extension ConsoleModel {
             [.field, .cancel].contains(dialog.focus)
         {
             // Enter alone accepts no risk, but a lesson's author has chosen this action.
-            return isRunningLessonKeys ? accept(dialog) : []
+            if isRunningLessonKeys { return accept(dialog) }
+            // The first Enter may be a habit, and must not close a refusal before it is read.
+            var dialog = dialog
+            if dialog.isReady { dialog.focus = .cancel }
+            dialog.keepFocus()
+            layer = .dialog(dialog)
+            return []
         }
         if dialog.focus == .canary, let canary = dialog.change?.asCanary {
             return ask(canary, input: dialog.field.text, origin: dialog.origin)

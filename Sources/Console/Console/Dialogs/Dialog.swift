@@ -275,7 +275,12 @@ struct Dialog: Sendable {
     /// An offer can also be the way around a rejection.
     var buttons: [Focus] {
         let hasOffers = isReady || contents.rejection != nil
-        return lessonButtons + (hasOffers ? contents.offers.indices.map(Focus.offer) : [])
+        return ordered(lessonButtons, hasOffers ? contents.offers.indices.map(Focus.offer) : [])
+    }
+
+    /// Puts the offers after the dialog's own buttons, or directly after Cancel if those accept a risk.
+    func ordered<Button>(_ own: [Button], _ offers: [Button]) -> [Button] {
+        contents.needsAcceptance ? own.prefix(1) + offers + own.dropFirst() : own + offers
     }
 
     /// The buttons that lesson files know, which count the presses of Tab.
@@ -286,7 +291,10 @@ struct Dialog: Sendable {
     }
 
     /// The button that Enter presses, or the field while its text is invalid.
-    var highlighted: Focus { focus == .field && confirmsFromField ? .accept : focus }
+    var highlighted: Focus {
+        guard focus == .field, isReady else { return focus }
+        return contents.needsAcceptance ? .cancel : .accept
+    }
 
     /// Highlights the next button to the right, or to the left for a negative step.
     ///

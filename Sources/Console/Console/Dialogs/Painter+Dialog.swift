@@ -122,7 +122,10 @@ extension Painter {
             buttons.append((.alternative, alternative.verb))
         }
         if dialog.contents.offersCanary { buttons.append((.canary, "Canary")) }
-        buttons += dialog.contents.offers.enumerated().map { (.offer($0.offset), $0.element.verb) }
+        let offers: [Button] = dialog.contents.offers.enumerated().map {
+            (.offer($0.offset), $0.element.verb)
+        }
+        buttons = dialog.ordered(buttons, offers)
         guard buttons.count > 4, width(of: buttons) > columns else { return [buttons] }
         return [Array(buttons[..<4]), Array(buttons[4...])]
     }

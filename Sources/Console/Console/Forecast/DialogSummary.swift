@@ -106,6 +106,12 @@ struct DialogSummary {
         warnings.removeAll(where: reasons.contains)
         let byCause = Dictionary(grouping: warnings, by: \.cause)
         return warnings.compactMap { warning -> Line? in
+            // The refusal of a release is the verdict, and the table counts the tasks that fail.
+            if warning.cause == .failing, let name = warning.service,
+                name == contents?.refusedRelease
+            {
+                return error(of: warning).map { Line("  \(name): \($0)".safe, .text) }
+            }
             let alike = byCause[warning.cause] ?? []
             let reason = reasons.first { warning.cause == .update && $0.service == warning.service }
             var line =

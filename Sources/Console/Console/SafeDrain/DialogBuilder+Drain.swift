@@ -176,7 +176,9 @@ extension DialogBuilder {
             let users = ServiceUsers(in: store)
             for service in bound {
                 if let text = users.text(for: service.name) {
-                    contents.warn("\(service.name) is \(text).")
+                    contents.dangers.append(
+                        Line("  └ ".safe, .dim) + Line("\(service.name) is \(text).", .text)
+                    )
                 }
             }
         }

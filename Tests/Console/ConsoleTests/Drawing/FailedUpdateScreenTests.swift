@@ -106,7 +106,7 @@ struct FailedUpdateScreenTests {
                 "",
             ]
         )
-        #expect(live.text.contains("[ Cancel ] [ Scale anyway ] [ Roll back ]"))
+        #expect(live.text.contains("[ Cancel ] [ Roll back ] [ Scale anyway ]"))
         #expect(live.text.contains("Tab: choose a button"))
         live.type("<backtab><enter>")
         #expect(live.text.contains("Roll back service web"))
