@@ -99,7 +99,7 @@ enum BenchProgram {
         return true
     }
 
-    private static func complain(_ message: String) {
+    static func complain(_ message: String) {
         let bytes = Array("skep-bench: \(message)\n".utf8)
         write(STDERR_FILENO, bytes, bytes.count)
     }

@@ -29,7 +29,7 @@ extension Measurement {
             return try rows.map { row in
                 let seconds = try time(row, swarm)
                 // The whole run takes half an hour.
-                BenchProgram.complain("# \(count) services: \(row.line): \(Int(seconds * 1e3)) ms")
+                BenchProgram.complain("\(count) services: \(row.line): \(Int(seconds * 1e3)) ms")
                 return seconds
             }
         }
