@@ -42,23 +42,12 @@ FUZZER := .build-fuzz/release/ParserFuzzer
 CORPUS := .build-fuzz/corpus
 
 # `make test` compiles every suite in Tests except these, which need sockets, terminals or an engine.
-SYSTEM_SUITES := ConsoleLoop Curses EngineClient EngineServer JourneyKit LocalReplicas NodeAccess PortBalancing \
+SYSTEM_SUITES := ConsoleLoop Contract Curses EngineClient EngineServer JourneyKit LocalReplicas NodeAccess PortBalancing \
     ProgramKit TLS TerminalKit
-SUITES := $(filter-out $(SYSTEM_SUITES) Classroom Contract Lab,$(patsubst %Tests,%,$(notdir $(wildcard Tests/*/*Tests))))
+SUITES := $(filter-out $(SYSTEM_SUITES) Classroom Lab,$(patsubst %Tests,%,$(notdir $(wildcard Tests/*/*Tests))))
 
-# These patterns match names of suites, and divide them among the three test commands. `make test` runs every test of
-# SUITES that matches neither SYSTEM nor LONG, and also QUICK.
-OFFLINE_CONTRACT := Normalizer|ContractScript|KnownDifferences
-REAL := ^LabTests|^ContractTests.(?!$(OFFLINE_CONTRACT))
-SYSTEM := ^($(shell echo $(SYSTEM_SUITES) | tr ' ' '|')|EndToEnd|Hosting)Tests|^ContractTests.($(OFFLINE_CONTRACT))
-SYSTEM := $(SYSTEM)|^CLITests.([A-Za-z]*Command|ReadOnly|Webhook)|^ComposeTests.DockerComparison
-# Tests that each need about a minute of CPU time or more are in a nested suite with this name.
-LONG := /Long/
-# This suite runs serially, because deriving a class code in one test delays the heartbeats of the others.
-CLASSROOM := ^ClassroomTests
+# The trait `.optIn` divides the suites among the test commands: see Tests/Kits/SuiteKit.
 MAIN_KEYS := ^LabTests.MainKeysTests
-# The part of SYSTEM that `make test` runs instead: stored data and a few journeys.
-QUICK := /Quick/|^EndToEndTests.[A-Za-z/]*Released|^HostingTests.(StoredState|Recovery)
 # The scripts limit the number of their engines themselves. All other tests on real engines run serially.
 SCRIPTS := ^ContractTests.ContractTests
 # Tests with timeouts run a few at a time, and never alongside the thousands of CPU-bound tests.
@@ -117,12 +106,12 @@ build-all: deps
 	@$(BUILD) --build-tests
 
 test: build-tests lint unit ## run lint, the in-process suites, the compatibility tests and a few journeys (no Docker)
-	@Tests/run.sh --filter '$(QUICK)' $(FEW)
+	@Tests/run.sh --group quick $(FEW)
 
 test-system: build-all ## test sockets, terminals, agreement, pairs of actions and robustness (needs the docker CLI)
 	@docker stack deploy --help | grep -q -- --detach || { \
 	    echo "The tests compare skep with docker CLI 26 or later: see https://docs.docker.com/engine/install/"; exit 1; }
-	Tests/run.sh --filter '$(CLASSROOM)' --no-parallel
+	Tests/run.sh --filter ^ClassroomTests --no-parallel
 	$(MAKE) -j2 test-sockets test-agreement
 	$(MAKE) sequences
 	$(MAKE) robustness SEEDS=1..2
@@ -137,7 +126,7 @@ test-smoke: build-all ## test one real engine, and the console's main keys on th
 	LAB_ENGINE=$${LAB_ENGINE:-installed} Tests/run.sh --filter '$(MAIN_KEYS)'
 
 test-nightly: build-all ## run the long randomized tests, the fuzzer, triples of actions and more seeds of robustness (needs the docker CLI)
-	Tests/run.sh --filter '$(LONG)' --skip UndoRuleTests
+	Tests/run.sh --group long --skip UndoRuleTests
 	.build/release/skep-simulate --steps $(STEPS) --seeds $(SEEDS)
 	$(MAKE) sequences LENGTH=3
 	$(MAKE) robustness SEEDS=3..30
@@ -149,8 +138,9 @@ test-undo: build-all ## compare the undo of every history of up to four actions 
 # The end-to-end tests block their threads for minutes, and Swift has only one thread per core. In the same process, they
 # would make the other tests miss their timeouts.
 test-sockets:
-	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --filter '$(SYSTEM)' --skip '$(QUICK)|^EndToEndTests' $(FEW)
-	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --filter ^EndToEndTests --skip '$(QUICK)' $(FEW)
+	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --group system $(SYSTEM_SUITES:%=--filter ^%Tests) \
+	    --without real --skip ^EndToEndTests $(FEW)
+	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --filter ^EndToEndTests --without quick $(FEW)
 
 # The low priority lets the socket tests beside it meet their timeouts.
 test-agreement:
@@ -211,7 +201,7 @@ unit: $(if $(SUITE),deps,build-tests) ## run the in-process suites (SUITE=Schedu
 ifdef SUITE
 	SKEP_ALL_TESTS=1 SKEP_TESTS=$(SUITE) $(SWIFT) test $(if $(FILTER),--filter '$(FILTER)') $(FEW) $(BUILD_FLAGS)
 else
-	@Tests/run.sh --skip '$(SYSTEM)' --skip '$(LONG)' $(if $(FILTER),--filter '$(FILTER)')
+	@Tests/run.sh --without any $(if $(FILTER),--filter '$(FILTER)')
 endif
 
 lab-test: build-all ## test the console and the operations on real five-node swarms (needs root)
@@ -221,7 +211,7 @@ lab-test: build-all ## test the console and the operations on real five-node swa
 
 contract: build-all ## compare skep with a real dockerd (needs root)
 	Tests/run.sh --filter '$(SCRIPTS)'
-	Tests/run.sh --filter '$(REAL)' --skip '$(SCRIPTS)' --skip ^LabTests --no-parallel
+	Tests/run.sh --group real --skip '$(SCRIPTS)' --skip ^LabTests --no-parallel
 
 contract-fuzz: build ## fuzz the API server with requests from docs/dev/openapi.yaml (SEED=1; needs access to PyPI)
 	Tests/contract-fuzz.sh $(SKEP) 25 $(or $(SEED),1)

@@ -3,7 +3,7 @@ import ProgramKit
 import SuiteKit
 import Testing
 
-@Suite(.optIn) struct BackupCommandTests {
+@Suite(.optIn(.system)) struct BackupCommandTests {
     private let source: ServedSwarm
     private let file: String
 

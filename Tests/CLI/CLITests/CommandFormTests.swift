@@ -7,7 +7,7 @@ import SwarmModel
 import Testing
 
 /// Tests the output and exit codes of commands, which scripts rely on.
-@Suite(.optIn) struct CommandFormTests {
+@Suite(.optIn(.system)) struct CommandFormTests {
     private func keys(_ value: JSONValue?) -> [String] {
         guard case .object(let members)? = value else { return [] }
         return members.map(\.key)

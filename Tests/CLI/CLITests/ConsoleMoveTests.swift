@@ -15,7 +15,7 @@ import UncheckedWrites
 @testable import Procedures
 
 /// Runs the console's drains, rebalances, pulls and prunes on a simulated cluster, with their procedures.
-@Suite(.optIn)
+@Suite(.optIn(.system))
 struct ConsoleMoveTests {
     /// A console on three nodes, each of which runs one task of `web`.
     private struct Scene {

@@ -19,7 +19,7 @@ import UncheckedWrites
 @testable import ConsoleLoop
 
 /// Checks the entries that changes leave in the swarm, and the list that is made of them.
-@Suite(.optIn) struct HistoryCommandTests {
+@Suite(.optIn(.system)) struct HistoryCommandTests {
     @Test func `a change leaves one entry, and a command that changes nothing leaves none`()
         async throws
     {

@@ -4,7 +4,7 @@ import SuiteKit
 import Testing
 
 /// Gives each docker command in the list of keys to the installed docker CLI.
-@Suite(.optIn) struct KeysPageCommandTests {
+@Suite(.optIn(.system)) struct KeysPageCommandTests {
     @Test func `docker's parser accepts every docker command in the list of keys`() async throws {
         let page = URL(filePath: #filePath).appending(path: "../../../../docs/reference/keys.md")
         let text = try String(contentsOf: page.standardized, encoding: .utf8)

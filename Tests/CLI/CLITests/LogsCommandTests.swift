@@ -3,7 +3,7 @@ import ProgramKit
 import SuiteKit
 import Testing
 
-@Suite(.optIn) struct LogsCommandTests {
+@Suite(.optIn(.system)) struct LogsCommandTests {
     @Test func `merges and filters the logs of a stack, a service and a node`() async throws {
         let swarm = try await ServedSwarm(nodes: 1, managers: 1, flags: ["--speed", "20"])
         let path = try swarm.write(

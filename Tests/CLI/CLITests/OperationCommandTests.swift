@@ -4,7 +4,7 @@ import SuiteKit
 import Testing
 
 /// Tests rollbacks, drains and maintenance through the real binary and the served Engine API.
-@Suite(.optIn) struct OperationCommandTests {
+@Suite(.optIn(.system)) struct OperationCommandTests {
     private let swarm: ServedSwarm
 
     init() async throws {

@@ -4,7 +4,7 @@ import SuiteKit
 import Testing
 
 /// Tests `skep operations`, and the commands that meet another operation or a service's data.
-@Suite(.optIn) struct OverlapCommandTests {
+@Suite(.optIn(.system)) struct OverlapCommandTests {
     static let check = "volume"
 
     private let swarm: ServedSwarm

@@ -4,7 +4,7 @@ import SuiteKit
 import Testing
 
 /// Tests the predictions of plans and dry runs through the real binary and the served Engine API.
-@Suite(.optIn) struct PredictionCommandTests {
+@Suite(.optIn(.system)) struct PredictionCommandTests {
     private let swarm: ServedSwarm
 
     init() async throws {

@@ -4,7 +4,7 @@ import SuiteKit
 import Testing
 
 /// Updates real processes under `skep local`, and checks what the probe concludes.
-@Suite(.optIn, .serialized) struct ProbeCommandTests {
+@Suite(.optIn(.system), .serialized) struct ProbeCommandTests {
     private struct Report: Decodable {
         struct Cause: Decodable { let cause: String }
         struct Burst: Decodable { let causes: [Cause] }

@@ -8,7 +8,7 @@ import SuiteKit
 import SwarmModel
 import Testing
 
-@Suite(.optIn) struct ReadOnlyTests {
+@Suite(.optIn(.system)) struct ReadOnlyTests {
     /// Arguments with which each subcommand would modify the test cluster.
     static let writers: [String: [[String]]] = [
         "deploy": [["-c", "FILE", "other"], ["-c", "FILE", "other", "--pull-first"]],

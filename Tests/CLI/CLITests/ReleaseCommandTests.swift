@@ -4,7 +4,7 @@ import SuiteKit
 import Testing
 
 /// Tests the flags and exit codes of canaries and of ordered, atomic deployments.
-@Suite(.optIn) struct ReleaseCommandTests {
+@Suite(.optIn(.system)) struct ReleaseCommandTests {
     /// The finding whose suggested command these tests run.
     static let check = "deployment"
 

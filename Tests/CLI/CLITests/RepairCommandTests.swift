@@ -8,7 +8,7 @@ import SwarmModel
 import Testing
 
 /// Tests `volume move`, `upgrade plan`, `recover` and the checks after maintenance.
-@Suite(.optIn) struct RepairCommandTests {
+@Suite(.optIn(.system)) struct RepairCommandTests {
     private let swarm: ServedSwarm
     private let sockets: ScratchDirectory
 

@@ -4,7 +4,7 @@ import SuiteKit
 import Testing
 
 /// What commands without options wait for, and how they exit.
-@Suite(.optIn) struct ResultCommandTests {
+@Suite(.optIn(.system)) struct ResultCommandTests {
     private let swarm: ServedSwarm
 
     init() async throws {

@@ -5,7 +5,7 @@ import SwarmStore
 import Testing
 
 /// Tests `skep retire`.
-@Suite(.optIn, .serialized) struct RetireCommandTests {
+@Suite(.optIn(.system), .serialized) struct RetireCommandTests {
     private func createDatabase(on node: String, in swarm: FastSwarm) async throws {
         try await swarm.create("db") {
             $0.task.container.mounts = [Mount(source: "data", target: "/data")]

@@ -10,7 +10,7 @@ import Testing
 import UncheckedWrites
 
 /// Tests `skep run`.
-@Suite(.optIn, .serialized) struct RunCommandTests {
+@Suite(.optIn(.system), .serialized) struct RunCommandTests {
     @Test func `prints each line once with the service's variables, and removes its job`()
         async throws
     {

@@ -4,7 +4,7 @@ import SuiteKit
 import Testing
 
 /// Tests the changes that need no stack file, through the real binary.
-@Suite(.optIn) struct SetImageCommandTests {
+@Suite(.optIn(.system)) struct SetImageCommandTests {
     private let swarm: ServedSwarm
 
     init() async throws {

@@ -2,7 +2,7 @@ import ProgramKit
 import SuiteKit
 import Testing
 
-@Suite(.optIn) struct ShortCommandTests {
+@Suite(.optIn(.system)) struct ShortCommandTests {
     private let swarm: ServedSwarm
 
     init() async throws {

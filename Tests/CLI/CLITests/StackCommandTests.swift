@@ -3,7 +3,7 @@ import ProgramKit
 import SuiteKit
 import Testing
 
-@Suite(.optIn) struct StackCommandTests {
+@Suite(.optIn(.system)) struct StackCommandTests {
     private let swarm: ServedSwarm
     private let file: String
 

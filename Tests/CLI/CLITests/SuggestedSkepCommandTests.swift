@@ -4,7 +4,7 @@ import SuiteKit
 import Testing
 
 /// Runs the skep commands that `status --checks` suggests, with the real binary.
-@Suite(.optIn) struct SuggestedSkepCommandTests {
+@Suite(.optIn(.system)) struct SuggestedSkepCommandTests {
     private let swarm: ServedSwarm
 
     init() async throws {

@@ -4,7 +4,7 @@ import SuiteKit
 import Testing
 
 /// Tests sending notices to a web server that the test runs.
-@Suite(.optIn) struct WebhookTests {
+@Suite(.optIn(.system)) struct WebhookTests {
     @Test func `posts to the webhook with its path and query`() async throws {
         let server = try await HookServer(responses: [.noContent])
         let webhook = try Webhook("http://127.0.0.1:\(server.port)/hooks/a?key=b#c")

@@ -6,7 +6,7 @@ import TerminalKit
 import Testing
 
 /// Runs every command on a stack that has passwords and tokens in its current and its earlier specs.
-@Suite(.optIn) struct CredentialTests {
+@Suite(.optIn(.system)) struct CredentialTests {
     private static let stack = """
         services:
           web:

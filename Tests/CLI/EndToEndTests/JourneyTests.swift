@@ -1,5 +1,6 @@
 import Foundation
 import JourneyKit
+import SuiteKit
 import Testing
 
 extension EndToEndTests {
@@ -14,7 +15,7 @@ extension EndToEndTests {
             ((try? FileManager.default.contentsOfDirectory(atPath: directory.path)) ?? [])
             .filter { $0.hasSuffix(".journey") && !quick.contains($0) }.sorted()
 
-        struct Quick {
+        @Suite(.optIn(.quick)) struct Quick {
             @Test(arguments: JourneyTests.quick)
             func `each journey runs as scripted`(name: String) throws {
                 try JourneyTests().play(name)

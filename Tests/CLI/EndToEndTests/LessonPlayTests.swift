@@ -5,7 +5,7 @@ import Testing
 
 /// Has skep check every bundled lesson: each solution as Docker commands and as keys, each wrong
 /// turn, and the outcome of the final question.
-@Suite(.optIn) struct LessonPlayTests {
+@Suite(.optIn(.system)) struct LessonPlayTests {
     private static let directory = URL(filePath: #filePath)
         .deletingLastPathComponent().deletingLastPathComponent().deletingLastPathComponent()
         .deletingLastPathComponent()

@@ -3,7 +3,7 @@ import SuiteKit
 import Testing
 
 /// Follows each refusal's own advice and its override, and checks that the previews predict it.
-@Suite(.optIn) struct RefusalTests {
+@Suite(.optIn(.system)) struct RefusalTests {
     struct Case: CustomTestStringConvertible {
         let testDescription: String
         let setup: String

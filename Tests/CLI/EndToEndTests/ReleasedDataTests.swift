@@ -9,7 +9,7 @@ import Testing
 ///
 /// `Released/record.sh` describes the contents. The release was killed at the end, so
 /// the journal has commands after its last snapshot.
-@Suite(.optIn) struct ReleasedDataTests {
+@Suite(.optIn(.quick)) struct ReleasedDataTests {
     static let releases = [
         "4989208d", "6b996cd2", "7bd9de6f", "f37e3135", "ebc6354d", "74a2de51", "8988094b",
     ]

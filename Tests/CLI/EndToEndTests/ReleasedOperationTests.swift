@@ -6,7 +6,7 @@ import Testing
 /// Finishes the operations and restores the backups that earlier releases left behind.
 ///
 /// `Released/record-operations.sh` describes each cluster.
-@Suite(.optIn) struct ReleasedOperationTests {
+@Suite(.optIn(.quick)) struct ReleasedOperationTests {
     private static let older = "6b996cd2/operations.tar.gz"
     private static let newer = "7bd9de6f/operations.tar.gz"
     private static let recent = "f37e3135/operations.tar.gz"

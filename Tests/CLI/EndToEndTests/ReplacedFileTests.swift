@@ -3,7 +3,7 @@ import ProgramKit
 import SuiteKit
 import Testing
 
-@Suite(.optIn) struct ReplacedFileTests {
+@Suite(.optIn(.system)) struct ReplacedFileTests {
     private func pipeline(seed: Int) throws -> Pipeline {
         let home = try Home()
         try home.write(

@@ -125,4 +125,4 @@ struct TerminalSize: CustomTestStringConvertible, Sendable {
 /// All tests that run the real binary.
 ///
 /// They run serially because they share the CPUs.
-@Suite(.optIn, .serialized) struct EndToEndTests {}
+@Suite(.optIn(.system), .serialized) struct EndToEndTests {}

@@ -2,7 +2,7 @@ import ProgramKit
 import SuiteKit
 import Testing
 
-@Suite(.optIn) struct VolumeRestoreTests {
+@Suite(.optIn(.system)) struct VolumeRestoreTests {
     @Test(arguments: ["gzip", "zstd"])
     func `a compressed archive replaces a shared volume, unless it is cut off or unclear`(
         program: String

@@ -15,7 +15,7 @@ import Testing
 import UncheckedWrites
 
 /// Tests the event loop with a fake cluster and a fake terminal.
-@Suite(.optIn, .timeLimit(.minutes(5))) struct ConsoleLoopTests {
+@Suite(.optIn(.system), .timeLimit(.minutes(5))) struct ConsoleLoopTests {
     private struct FakeCluster: ClusterSession {
         let source: AsyncStream<ClusterSnapshot>
         let commands = Recorder<ClusterCommand>()

@@ -8,7 +8,7 @@ import Testing
 
 /// Compares skep with the installed `docker` command on the same files.
 @Suite(
-    .optIn,
+    .optIn(.system),
     .serialized,
     .enabled(if: Installed.path(of: "docker") != nil, "SKIPPED: docker is not installed")
 )

@@ -10,7 +10,7 @@ import Testing
 @testable import EngineClient
 
 /// Tests API version negotiation.
-@Suite(.optIn) struct APIVersionTests {
+@Suite(.optIn(.system)) struct APIVersionTests {
     @Test(
         arguments: [
             ("1.41", nil, "1.41"), ("1.47", nil, "1.47"), ("1.52", "1.44", "1.52"),

@@ -8,7 +8,7 @@ import Testing
 
 @testable import EngineClient
 
-@Suite(.optIn) struct ClusterIdentityTests {
+@Suite(.optIn(.system)) struct ClusterIdentityTests {
     private static func fixture(_ name: String) -> String {
         String(decoding: (try? Fixture.bytes(name)) ?? [], as: UTF8.self)
     }

@@ -7,7 +7,7 @@ import Testing
 @testable import EngineClient
 
 /// Tests connections that are relayed into a container.
-@Suite(.optIn) struct ContainerStreamTests {
+@Suite(.optIn(.system)) struct ContainerStreamTests {
     @Test(.timeLimit(.minutes(5)))
     func `times out if the engine never starts the command`() async throws {
         let engine = try await FakeEngine.start { call in

@@ -12,7 +12,7 @@ import Testing
 /// Tests changes whose response was lost.
 ///
 /// The engine's state shows whether the change was applied.
-@Suite(.optIn) struct DoubtTests {
+@Suite(.optIn(.system)) struct DoubtTests {
     /// Whether the engine applies the change.
     enum Fate: CaseIterable { case taken, lost }
     /// How the response is lost.

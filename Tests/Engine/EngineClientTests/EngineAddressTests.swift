@@ -83,7 +83,7 @@ import Testing
     }
 }
 
-@Suite(.optIn) struct DockerContextTests {
+@Suite(.optIn(.system)) struct DockerContextTests {
     @Test func `an explicit host overrides the environment`() throws {
         let contexts = DockerContexts(environment: [
             "DOCKER_HOST": "tcp://elsewhere:1", "DOCKER_CONFIG": "/nowhere",

@@ -7,7 +7,7 @@ import Testing
 @testable import EngineClient
 
 /// Times in a connected swarm follow the manager's clock.
-@Suite(.optIn) struct EngineClockTests {
+@Suite(.optIn(.system)) struct EngineClockTests {
     private let start = ContinuousClock.now
     private let noon = WallTime(nanoseconds: 1_800_000_000_000_000_000)
 

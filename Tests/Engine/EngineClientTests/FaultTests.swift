@@ -12,7 +12,7 @@ import Testing
 @testable import EngineClient
 
 /// Checks that a session on an unreliable network never reports false information.
-@Suite(.optIn, .serialized) struct FaultTests {
+@Suite(.optIn(.system), .serialized) struct FaultTests {
     private static let timeout = Duration.milliseconds(400)
 
     /// A session behind a proxy, with the resources that need to be shut down afterward.

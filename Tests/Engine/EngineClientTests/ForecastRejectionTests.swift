@@ -10,7 +10,7 @@ import Testing
 @testable import EngineClient
 
 /// Tests which live clusters can be forecast.
-@Suite(.optIn) struct ForecastRejectionTests {
+@Suite(.optIn(.system)) struct ForecastRejectionTests {
     @Test(arguments: [(1, 1, true), (3, 2, true), (3, 1, false), (2, 1, false), (5, 2, false)])
     func `does not forecast a cluster without quorum`(
         total: Int,

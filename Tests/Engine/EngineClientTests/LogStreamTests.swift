@@ -11,7 +11,7 @@ import Testing
 @testable import EngineClient
 
 /// Tests log panes with an engine that disconnects, splits lines or returns no logs.
-@Suite(.optIn) struct LogStreamTests {
+@Suite(.optIn(.system)) struct LogStreamTests {
     private static let task = "6f9u71ssunulqukbxh5el3euv"
     private static let details =
         "com.docker.swarm.node.id=0cnwi3r00kuz28e6uted988wt,com.docker.swarm.service.id="

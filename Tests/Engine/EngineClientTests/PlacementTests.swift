@@ -7,7 +7,7 @@ import Testing
 @testable import EngineClient
 
 /// A manager crashes permanently on a service spec that has no `Placement`.
-@Suite(.optIn) struct PlacementTests {
+@Suite(.optIn(.system)) struct PlacementTests {
     /// Specs as users may save them in an editor, or as other clients have sent them.
     private static let specs: [(written: JSONValue, placement: JSONValue)] = [
         (["Name": "web"], [:]),

@@ -14,7 +14,7 @@ import Testing
 @testable import EngineClient
 
 /// Tests sessions that start or run while their manager has no leader.
-@Suite(.optIn, .timeLimit(.minutes(5))) struct QuorumTests {
+@Suite(.optIn(.system), .timeLimit(.minutes(5))) struct QuorumTests {
     /// Starts three managers and a global service, with a paused clock.
     private func threeManagers() async throws -> ServedEngine {
         let served = try await ServedEngine.start(managers: 3)

@@ -9,7 +9,7 @@ import UncheckedWrites
 
 @testable import EngineClient
 
-@Suite(.optIn) struct ReadTimesTests {
+@Suite(.optIn(.system)) struct ReadTimesTests {
     private let web: ServiceID
     private var times = ReadTimes()
 

@@ -8,7 +8,7 @@ import Testing
 @testable import EngineClient
 
 /// Checks that credentials are looked up as the `docker` command does, and never leak into output.
-@Suite(.optIn) struct RegistryLoginTests {
+@Suite(.optIn(.system)) struct RegistryLoginTests {
     private static let hub = "https://index.docker.io/v1/"
     /// `ann:s3cret`.
     private static let ann = "YW5uOnMzY3JldA=="

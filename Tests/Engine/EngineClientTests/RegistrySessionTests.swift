@@ -11,7 +11,7 @@ import Testing
 @testable import EngineClient
 
 /// Compares what a session and the `docker` command send along with a service's image.
-@Suite(.optIn, .serialized) struct RegistrySessionTests {
+@Suite(.optIn(.system), .serialized) struct RegistrySessionTests {
     private static let digest = "sha256:" + String(repeating: "0123456789abcdef", count: 4)
     private static let moved = "sha256:" + String(repeating: "fedcba9876543210", count: 4)
     private static let config = #"{"auths":{"a.test":{"auth":"YW5uOnMzY3JldA=="}}}"#

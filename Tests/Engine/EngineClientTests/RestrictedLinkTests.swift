@@ -12,7 +12,7 @@ import Testing
 @testable import EngineClient
 
 /// Tests sessions over a slow link and behind a socket proxy.
-@Suite(.optIn) struct RestrictedLinkTests {
+@Suite(.optIn(.system)) struct RestrictedLinkTests {
     private func attach(
         _ weather: FaultProxy.Weather,
         prepare: (ServedEngine) async throws -> Void = { _ in },

@@ -13,7 +13,7 @@ import Testing
 @testable import EngineClient
 
 /// Tests `ssh://` addresses with a fake `ssh` program.
-@Suite(.optIn, .serialized) struct SSHTests {
+@Suite(.optIn(.system), .serialized) struct SSHTests {
     /// Relays stdin and stdout to a Unix socket, as `docker system dial-stdio` does.
     private static let relay = """
         use IO::Socket::UNIX; use IO::Select;

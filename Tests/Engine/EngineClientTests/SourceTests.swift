@@ -9,7 +9,7 @@ import Testing
 @testable import EngineClient
 
 /// Tests what a connected engine reports about itself.
-@Suite(.optIn) struct SourceTests {
+@Suite(.optIn(.system)) struct SourceTests {
     @Test func `recognizes a cluster served by skep as simulated`() async throws {
         let engine = try await ServedEngine.start()
         let session = try await EngineSession.attach(to: engine.target)

@@ -5,7 +5,7 @@ import Testing
 @testable import EngineClient
 
 /// Tests the messages for an engine that does not run a manager.
-@Suite(.optIn) struct SwarmStateTests {
+@Suite(.optIn(.system)) struct SwarmStateTests {
     @Test(arguments: [
         (
             "error", "error while loading TLS certificate in a.crt: x509: certificate has expired",

@@ -9,7 +9,7 @@ import Testing
 @testable import EngineClient
 
 /// An unknown value in one object must not prevent other objects from loading.
-@Suite(.optIn) struct UnreadableTests {
+@Suite(.optIn(.system)) struct UnreadableTests {
     /// Returns the fixture's list with a modified copy of its first object added.
     private func list(
         _ name: String,

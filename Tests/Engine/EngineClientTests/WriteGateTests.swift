@@ -9,7 +9,7 @@ import Testing
 
 @testable import EngineClient
 
-@Suite(.optIn) struct WriteGateTests {
+@Suite(.optIn(.system)) struct WriteGateTests {
     private static let gate = WriteGate { "read-only" }
 
     /// The switch is exhaustive, so a new command does not compile until it is listed here.

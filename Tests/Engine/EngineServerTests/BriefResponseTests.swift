@@ -9,7 +9,7 @@ import Testing
 
 /// Tests brief requests, which are handled on the event loop because switching threads would take
 /// just as long.
-@Suite(.optIn) struct BriefResponseTests {
+@Suite(.optIn(.system)) struct BriefResponseTests {
     private func request(
         _ method: String,
         _ target: String,

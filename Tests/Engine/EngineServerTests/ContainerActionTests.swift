@@ -9,7 +9,7 @@ import Testing
 @testable import EngineServer
 
 /// Tests containers that users stop or kill directly, bypassing the swarm.
-@Suite(.optIn, .serialized) struct ContainerActionTests {
+@Suite(.optIn(.system), .serialized) struct ContainerActionTests {
     /// Sends a request that ends a container, and advances cluster time until the response arrives.
     private func end(
         _ kit: ServerKit,

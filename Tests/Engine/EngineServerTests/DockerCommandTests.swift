@@ -16,7 +16,7 @@ import Testing
 ///
 /// The suite is skipped with a message if Docker is not installed.
 @Suite(
-    .optIn,
+    .optIn(.system),
     .serialized,
     .enabled(
         if: Installed.path(of: "docker") != nil,

@@ -9,7 +9,7 @@ import Synchronization
 import Testing
 
 /// Tests events on a machine that is too busy to poll often.
-@Suite(.optIn) struct EventTimeTests {
+@Suite(.optIn(.system)) struct EventTimeTests {
     /// A clock that jumps two seconds right after real time is first read.
     private final class BusyClock: HostClock {
         private let passed = Mutex(Duration.zero)

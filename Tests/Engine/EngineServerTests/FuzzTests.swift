@@ -9,7 +9,7 @@ import Testing
 /// Fuzzes the server with malformed input.
 ///
 /// Each failure reports its seed.
-@Suite(.optIn, .serialized) struct FuzzTests {
+@Suite(.optIn(.system), .serialized) struct FuzzTests {
     private static let requests = [
         "GET /_ping HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n",
         "GET /v1.41/services?filters=%7B%22name%22%3A%7B%22a%22%3Atrue%7D%7D HTTP/1.1\r\n"

@@ -7,7 +7,7 @@ import Testing
 @testable import EngineServer
 
 /// Tests images that users create from a Dockerfile, a container or an archive.
-@Suite(.optIn) struct ImageTests {
+@Suite(.optIn(.system)) struct ImageTests {
     private static let dockerfile = """
         FROM alpine
         ARG WORD=one

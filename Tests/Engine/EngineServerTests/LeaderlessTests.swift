@@ -11,7 +11,7 @@ import Testing
 @testable import EngineServer
 
 /// Tests managers that cannot read the swarm's state because they have no leader.
-@Suite(.optIn) struct LeaderlessTests {
+@Suite(.optIn(.system)) struct LeaderlessTests {
     private func nodes(_ kit: ServerKit, _ numbers: [Int]) async -> [NodeID] {
         let store = await kit.host.snapshot().store
         return numbers.compactMap { number in

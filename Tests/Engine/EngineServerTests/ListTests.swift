@@ -10,7 +10,7 @@ import Testing
 /// List responses are cached.
 ///
 /// Single objects are always encoded again.
-@Suite(.optIn) struct ListTests {
+@Suite(.optIn(.system)) struct ListTests {
     private static func spec(_ name: String, _ replicas: Int, _ image: String) -> JSONValue {
         [
             "Name": .string(name),

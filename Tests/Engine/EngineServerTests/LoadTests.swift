@@ -8,7 +8,7 @@ import Testing
 @testable import EngineServer
 
 /// Tests many concurrent clients, some of which do not read their responses.
-@Suite(.optIn, .serialized) struct LoadTests {
+@Suite(.optIn(.system), .serialized) struct LoadTests {
     private static let clients = 12
     private static let rounds = 8
 

@@ -11,7 +11,7 @@ import Testing
 @testable import EngineServer
 
 /// Tests the error that ends an incomplete log stream.
-@Suite(.optIn) struct LogEndingTests {
+@Suite(.optIn(.system)) struct LogEndingTests {
     private static let text =
         "Error grabbing logs: rpc error: code = Unknown desc = warning: incomplete log stream. some "
         + "logs could not be retrieved for the following reasons: "

@@ -7,7 +7,7 @@ import Testing
 @testable import EngineServer
 
 /// Tests node-local volumes and images.
-@Suite(.optIn) struct MachineStoreTests {
+@Suite(.optIn(.system)) struct MachineStoreTests {
     @Test func `API-13 creates a volume once, then inspects and removes it on its own node`()
         async throws
     {

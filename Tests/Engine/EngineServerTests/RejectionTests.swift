@@ -6,7 +6,7 @@ import Testing
 @testable import EngineServer
 
 /// Tests the errors for operations that skep does not support.
-@Suite(.optIn) struct RejectionTests {
+@Suite(.optIn(.system)) struct RejectionTests {
     @Test(arguments: [
         (
             "POST", "/auth", 401,

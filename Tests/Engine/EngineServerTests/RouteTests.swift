@@ -8,7 +8,7 @@ import Testing
 @testable import EngineServer
 
 /// Compares responses with those of a real engine.
-@Suite(.optIn) struct RouteTests {
+@Suite(.optIn(.system)) struct RouteTests {
     private static let minimal: JSONValue = [
         "Name": "minimal", "TaskTemplate": ["ContainerSpec": ["Image": "web:1.0"]],
     ]

@@ -9,7 +9,7 @@ import Glibc
 /// Tests raw bytes on a real socket.
 ///
 /// Invalid requests must be rejected without harming the server.
-@Suite(.optIn, .serialized) struct SocketTests {
+@Suite(.optIn(.system), .serialized) struct SocketTests {
     @Test(arguments: [
         ("GARBAGE\r\n\r\n", "HTTP/1.1 400"),
         ("GET / HTTP/9.9\r\n\r\n", "HTTP/1.1 400"),

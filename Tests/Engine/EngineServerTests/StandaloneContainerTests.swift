@@ -9,7 +9,7 @@ import Testing
 @testable import EngineServer
 
 /// Tests standalone containers, as started by `docker run`.
-@Suite(.optIn) struct StandaloneContainerTests {
+@Suite(.optIn(.system)) struct StandaloneContainerTests {
     @Test func `API-18 a container runs its command and keeps its output and exit code`()
         async throws
     {

@@ -7,7 +7,7 @@ import Testing
 @testable import EngineServer
 
 /// Tests swarm initialization, the certificate authority, and initializing a second swarm.
-@Suite(.optIn) struct SwarmLifeTests {
+@Suite(.optIn(.system)) struct SwarmLifeTests {
     private static func begun(_ kit: ServerKit) async throws -> (node: String, swarm: JSONValue) {
         let begun = try await kit.send("POST", "/swarm/init", [:], to: "node1")
         #expect(begun.status == 200)

@@ -9,7 +9,7 @@ import Testing
 
 /// Tests clients with and without valid certificates.
 @Suite(
-    .optIn,
+    .optIn(.system),
     .serialized,
     .enabled(if: Installed.path(of: "openssl") != nil, "SKIPPED: openssl is not installed")
 )

@@ -9,7 +9,7 @@ import Testing
 @testable import EngineServer
 
 /// Tests an interactive shell in a container, without a real terminal.
-@Suite(.optIn, .serialized) struct TerminalSessionTests {
+@Suite(.optIn(.system), .serialized) struct TerminalSessionTests {
     /// Collects a session's output so that a test can wait for it.
     private actor Screen {
         private(set) var text = ""

@@ -10,7 +10,7 @@ import Testing
 @testable import EngineServer
 
 /// Tests connection handling and timeouts.
-@Suite(.optIn, .serialized) struct TransportTests {
+@Suite(.optIn(.system), .serialized) struct TransportTests {
     private static let ping = "GET /_ping HTTP/1.1\r\nHost: a\r\n\r\n"
     private static let lastPing = "GET /_ping HTTP/1.1\r\nHost: a\r\nConnection: close\r\n\r\n"
 

@@ -10,7 +10,7 @@ import Testing
 /// Tests responses across API versions.
 ///
 /// An empty version string means an unversioned request.
-@Suite(.optIn) struct VersionTests {
+@Suite(.optIn(.system)) struct VersionTests {
     private func keys(_ value: JSONValue?) -> Set<String> {
         Set((value ?? .null).members.map(\.key))
     }

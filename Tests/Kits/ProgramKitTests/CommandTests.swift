@@ -3,7 +3,7 @@ import ProgramKit
 import SuiteKit
 import Testing
 
-@Suite(.optIn) struct CommandTests {
+@Suite(.optIn(.system)) struct CommandTests {
     @Test func `captures a program's output and exit code`() async throws {
         let command = Command(["sh", "-c", "echo out; echo err >&2; exit 3"])
         let apart = try await command.run()

@@ -4,7 +4,7 @@ import Testing
 import Glibc
 
 /// Runs real programs in a real pseudo-terminal.
-@Suite(.optIn, .serialized) struct TerminalSessionTests {
+@Suite(.optIn(.system), .serialized) struct TerminalSessionTests {
     private static let environment = [
         "PATH": "/usr/local/bin:/usr/bin:/bin", "TERM": "xterm-256color", "LANG": "C.UTF-8",
         "PS1": "ready> ", "HOME": "/",

@@ -3,7 +3,7 @@ import Testing
 
 @testable import NodeAccess
 
-@Suite(.optIn) struct LogSizeTests {
+@Suite(.optIn(.system)) struct LogSizeTests {
     /// Searches a log of lines of 500 bytes, from which a rotation removes some after each request.
     private func search(lines: Int, removing removed: Int = 0) async -> (
         bytes: Int64, requests: Int

@@ -10,7 +10,7 @@ import SwarmStore
 import Testing
 import UncheckedWrites
 
-@Suite(.optIn) struct NetworkCheckTests {
+@Suite(.optIn(.system)) struct NetworkCheckTests {
     private let cluster = TestCluster()
 
     /// Starts two tasks on each node, and returns the nodes.

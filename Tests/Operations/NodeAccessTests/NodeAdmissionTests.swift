@@ -7,7 +7,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-@Suite(.optIn) struct NodeAdmissionTests {
+@Suite(.optIn(.system)) struct NodeAdmissionTests {
     private let creation = EngineRequest(.post, "/volumes/create", body: ["Name": "data"])
 
     @Test func `read-only mode applies to the engines of all nodes`() async throws {

@@ -12,7 +12,7 @@ import SwarmStore
 import Synchronization
 import Testing
 
-@Suite(.optIn) struct NodeEnginesTests {
+@Suite(.optIn(.system)) struct NodeEnginesTests {
     @Test func `connects to each simulated node as it does to a real node`() async throws {
         try await withCluster { session, engines in
             for node in await session.snapshot().store.nodes {

@@ -15,7 +15,7 @@ import Synchronization
 import Testing
 
 /// Tests which connections to a node are tried, and their results.
-@Suite(.optIn) struct NodeTransportTests {
+@Suite(.optIn(.system)) struct NodeTransportTests {
     private func node(_ name: String, _ address: String = "10.0.0.4") throws -> Node {
         Node(
             id: try #require(NodeID("dxejbanocfdxxti1h3x074rt8")),

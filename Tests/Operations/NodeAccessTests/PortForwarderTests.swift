@@ -12,7 +12,7 @@ import SwarmStore
 import Testing
 
 /// Forwards ports of simulated containers to the local loopback interface and requests pages.
-@Suite(.optIn) struct PortForwarderTests {
+@Suite(.optIn(.system)) struct PortForwarderTests {
     private let cluster = TestCluster()
 
     /// Forwards a port while the body runs.

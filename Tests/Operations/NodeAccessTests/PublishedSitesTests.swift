@@ -9,7 +9,7 @@ import SwarmStore
 import Testing
 
 /// Opens the published ports of simulated services locally and requests pages.
-@Suite(.optIn, .timeLimit(.minutes(5))) struct PublishedSitesTests {
+@Suite(.optIn(.system), .timeLimit(.minutes(5))) struct PublishedSitesTests {
     private let cluster = TestCluster()
     private static let request = "GET / HTTP/1.1\r\nHost: localhost\r\n\r\n"
 

@@ -16,7 +16,7 @@ import Testing
 import UncheckedWrites
 
 /// Queries images, volumes and disks of simulated nodes in the same way as real nodes.
-@Suite(.optIn) struct StorageTests {
+@Suite(.optIn(.system)) struct StorageTests {
     // MARK: - Engine responses
 
     @Test func `parses an engine's disk usage, including shared image sizes`() throws {

@@ -11,7 +11,7 @@ import SwarmModel
 import SwarmStore
 import Testing
 
-@Suite(.optIn) struct UsageSamplerTests {
+@Suite(.optIn(.system)) struct UsageSamplerTests {
     @Test(.timeLimit(.minutes(5)))
     func `samples every running task of simulated nodes twice and derives its usage`()
         async throws

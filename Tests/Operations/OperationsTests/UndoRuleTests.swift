@@ -57,7 +57,7 @@ struct UndoRuleTests {
         try history.undo()
     }
 
-    @Suite(.optIn) struct Long {
+    @Suite(.optIn(.long)) struct Long {
         @Test(arguments: Action.basic)
         func `an undo follows the rule after up to four actions`(first: Action) throws {
             try History().check(first, then: Action.basic, depth: 4)

@@ -7,7 +7,7 @@ import Testing
 ///
 /// The suite is skipped, with a message, where dockerd cannot be started.
 @Suite(
-    .optIn,
+    .optIn(.real),
     .enabled(
         if: Lab.obstacle == nil,
         "SKIPPED: skep was not compared with a real dockerd: \(Lab.obstacle ?? "")"

@@ -14,7 +14,7 @@ import Testing
 ///
 /// The suite is skipped, with a message, where dockerd or the registry cannot be started.
 @Suite(
-    .optIn,
+    .optIn(.real),
     .serialized,
     .enabled(
         if: Lab.obstacle == nil && PrivateRegistry.obstacle == nil,

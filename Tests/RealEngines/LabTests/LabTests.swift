@@ -8,7 +8,7 @@ import Testing
 ///
 /// After each action, the screen must match the Docker CLI.
 @Suite(
-    .optIn,
+    .optIn(.real),
     .serialized,
     .enabled(if: Lab.lacks.isEmpty, "SKIPPED: a real swarm needs root and dockerd (see make lab)")
 )

@@ -5,7 +5,10 @@ import TerminalKit
 import Testing
 
 /// Presses the console's main keys on three real nodes, and judges by docker's view and the data.
-@Suite(.optIn, .enabled(if: Lab.lacks.isEmpty, "SKIPPED: a real swarm needs root and dockerd"))
+@Suite(
+    .optIn(.real),
+    .enabled(if: Lab.lacks.isEmpty, "SKIPPED: a real swarm needs root and dockerd")
+)
 struct MainKeysTests {
     @Test func `scales, rolls back, promotes, drains safely and restores a volume`() throws {
         try Lab.disposable(nodes: Lab.threeNodes) { lab in

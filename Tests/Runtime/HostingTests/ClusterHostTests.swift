@@ -29,7 +29,7 @@ private final class Latest: Sendable {
     }
 }
 
-@Suite(.optIn) struct ClusterHostTests {
+@Suite(.optIn(.system)) struct ClusterHostTests {
     @Test func `a new cluster accepts commands and runs`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()

@@ -8,7 +8,7 @@ import SwarmStore
 import Testing
 
 /// Tests the simulated copy of another cluster.
-@Suite(.optIn) struct CopyTests {
+@Suite(.optIn(.system)) struct CopyTests {
     private static func original() async throws -> ClusterSnapshot {
         let host = try await ClusterHost.open(
             HostConfiguration(storage: .memory, name: "prod", seed: 3, catalog: .standard)

@@ -38,7 +38,7 @@ private final class LogKeeper: Sendable {
     func stop() { task.withLock { $0?.cancel() } }
 }
 
-@Suite(.optIn) struct HostSessionLogTests {
+@Suite(.optIn(.system)) struct HostSessionLogTests {
     private func all(_ session: HostSession, _ request: LogRequest) async -> [LogLine] {
         var lines: [LogLine] = []
         for await batch in await session.logs(request) {
@@ -180,7 +180,7 @@ private final class LogKeeper: Sendable {
     }
 }
 
-@Suite(.optIn) struct HostSessionJSONTests {
+@Suite(.optIn(.system)) struct HostSessionJSONTests {
     @Test func `returns every object in the Engine API format`() async throws {
         let kit = HostKit()
         let host = try await kit.openSwarm()

@@ -262,7 +262,7 @@ import Testing
     }
 }
 
-@Suite(.optIn) struct DiskFullTests {
+@Suite(.optIn(.system)) struct DiskFullTests {
     @Test func `a full disk rejects commands, loses no data and keeps the cluster running`()
         async throws
     {
@@ -297,7 +297,7 @@ import Testing
     }
 }
 
-@Suite(.optIn) struct DamagedFileTests {
+@Suite(.optIn(.system)) struct DamagedFileTests {
     @Test(arguments: UInt64(1)...10)
     func `a corrupt file either opens or fails with an error`(seed: UInt64) async throws {
         let directory = try TemporaryDirectory()

@@ -8,7 +8,7 @@ import SwarmWorld
 import Testing
 
 /// Tests managers with network latency, whose responses are delayed but still arrive.
-@Suite(.optIn) struct LateResponseTests {
+@Suite(.optIn(.system)) struct LateResponseTests {
     private let links = LinkDefaults(
         withinZone: LinkQuality(latency: .milliseconds(20)),
         betweenZones: LinkQuality(latency: .milliseconds(20))

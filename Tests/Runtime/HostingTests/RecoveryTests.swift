@@ -9,7 +9,7 @@ import Testing
 
 @testable import Hosting
 
-@Suite(.optIn) struct RecoveryTests {
+@Suite(.optIn(.quick)) struct RecoveryTests {
     /// Runs a mix of commands, with time passing between them.
     private func scenario(_ kit: HostKit, _ host: ClusterHost, round: Int) async throws {
         try await host.createService("web\(round)", replicas: UInt64(2 + round % 3))

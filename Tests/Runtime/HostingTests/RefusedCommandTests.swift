@@ -7,7 +7,7 @@ import Testing
 @testable import Hosting
 
 /// Checks that rejected commands have no effect.
-@Suite(.optIn) struct RefusedCommandTests {
+@Suite(.optIn(.system)) struct RefusedCommandTests {
     @Test(arguments: UInt64(1)...6)
     func `a cluster is identical with and without its rejected commands`(seed: UInt64)
         async throws

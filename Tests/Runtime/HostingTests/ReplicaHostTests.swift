@@ -11,7 +11,7 @@ import Testing
 @testable import Hosting
 
 /// Checks that Swarm's rules hold for a cluster whose replicas are run by a runtime.
-@Suite(.optIn) struct ReplicaHostTests {
+@Suite(.optIn(.system)) struct ReplicaHostTests {
     private final class Count: Sendable { let lines = Atomic(0) }
 
     /// A cluster with a runtime, on a clock that advances while the test waits.

@@ -9,7 +9,7 @@ import Testing
 @testable import Hosting
 
 /// Compares a session's forecasts with what its host then does.
-@Suite(.optIn) struct SessionForecastTests {
+@Suite(.optIn(.system)) struct SessionForecastTests {
     @Test func `a session's drain forecast matches the outcome for every task`()
         async throws
     {

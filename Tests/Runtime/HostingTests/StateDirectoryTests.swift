@@ -8,7 +8,7 @@ import Testing
 
 import Glibc
 
-@Suite(.optIn) struct StateDirectoryTests {
+@Suite(.optIn(.system)) struct StateDirectoryTests {
     @Test func `the state directory follows the XDG specification`() throws {
         #expect(
             try StateDirectory.standard(environment: ["XDG_STATE_HOME": "/s", "HOME": "/h"]).path
@@ -158,7 +158,7 @@ import Glibc
     }
 }
 
-@Suite(.optIn) struct SecretVaultTests {
+@Suite(.optIn(.system)) struct SecretVaultTests {
     @Test func `sealed data opens only with the same key`() throws {
         let directory = try TemporaryDirectory()
         let path = directory.state.keyPath

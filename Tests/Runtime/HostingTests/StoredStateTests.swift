@@ -9,7 +9,7 @@ import Testing
 @testable import Hosting
 
 /// Checks that state stored by a released version of skep opens completely in this version.
-@Suite(.optIn) struct StoredStateTests {
+@Suite(.optIn(.quick)) struct StoredStateTests {
     private static let fixtures = URL(filePath: #filePath).deletingLastPathComponent()
         .appending(path: "Fixtures")
 

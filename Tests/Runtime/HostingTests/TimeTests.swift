@@ -8,7 +8,7 @@ import Testing
 @testable import Hosting
 
 /// Tests rewinding to an earlier time and continuing from there.
-@Suite(.optIn) struct TimeTests {
+@Suite(.optIn(.system)) struct TimeTests {
     @Test func `a branch restores the World byte for byte and survives a kill`()
         async throws
     {

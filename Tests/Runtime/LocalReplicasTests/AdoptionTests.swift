@@ -8,7 +8,7 @@ import SuiteKit
 import SwarmModel
 import Testing
 
-@Suite(.optIn, .timeLimit(.minutes(5))) struct AdoptionTests {
+@Suite(.optIn(.system), .timeLimit(.minutes(5))) struct AdoptionTests {
     @Test func `a new runtime adopts running replicas and learns the others' exit codes`()
         async throws
     {

@@ -8,7 +8,7 @@ import SwarmModel
 import Testing
 
 /// Tests a replica's environment: secrets, volumes, user and limits.
-@Suite(.optIn, .timeLimit(.minutes(5))) struct ExtraSamplesTests {
+@Suite(.optIn(.system), .timeLimit(.minutes(5))) struct ExtraSamplesTests {
     private func secret(_ path: String, _ text: String) -> ReplicaFile {
         let target = FileTarget(name: path, uid: "0", gid: "0", mode: 0o440)
         return ReplicaFile(path: path, target: target, isSecret: true, data: Array(text.utf8))

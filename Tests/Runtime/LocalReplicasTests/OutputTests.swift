@@ -6,7 +6,7 @@ import SuiteKit
 import SwarmModel
 import Testing
 
-@Suite(.optIn, .timeLimit(.minutes(5))) struct OutputTests {
+@Suite(.optIn(.system), .timeLimit(.minutes(5))) struct OutputTests {
     @Test func `a log is bounded and can be followed across rotations`() async throws {
         let kit = try await RuntimeKit { $0.logLimit = 500_000 }
         // Write a few megabytes, which is more than the log limit.

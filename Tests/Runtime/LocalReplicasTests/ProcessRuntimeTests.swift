@@ -6,7 +6,7 @@ import SuiteKit
 import SwarmModel
 import Testing
 
-@Suite(.optIn, .timeLimit(.minutes(5))) struct ProcessRuntimeTests {
+@Suite(.optIn(.system), .timeLimit(.minutes(5))) struct ProcessRuntimeTests {
     @Test func `runs a command and reports its output and exit code`() async throws {
         let kit = try await RuntimeKit()
         let replica = kit.replica("echo out; echo bad >&2; printf half; exit 7")

@@ -7,7 +7,7 @@ import SwarmModel
 import Testing
 
 /// Tests published ports on the loopback interface while replicas are added and removed.
-@Suite(.optIn, .timeLimit(.minutes(5))) struct PortBalancerTests {
+@Suite(.optIn(.system), .timeLimit(.minutes(5))) struct PortBalancerTests {
     private func replicas(_ names: [String]) async throws -> [TestReplica] {
         var replicas: [TestReplica] = []
         for name in names { replicas.append(try await TestReplica(name)) }

@@ -8,7 +8,7 @@ import Testing
 
 /// Tests both ends of a TLS connection over loopback sockets.
 @Suite(
-    .optIn,
+    .optIn(.system),
     .serialized,
     .enabled(if: Installed.path(of: "openssl") != nil, "SKIPPED: openssl is not installed")
 )

@@ -38,7 +38,7 @@ import Testing
         #expect(short.steps == Array(long.steps.prefix(7)))
     }
 
-    @Suite(.optIn) struct Long {
+    @Suite(.optIn(.long)) struct Long {
         /// `make simulate-flaws` also injects the bugs of operations, which need more seeds.
         @Test(arguments: [
             (Flaw.ignoresConstraints, Invariant.placementFits), (.reapsLiveTasks, .liveTaskKept),

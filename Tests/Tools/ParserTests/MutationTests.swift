@@ -22,7 +22,7 @@ struct MutationTests {
         }
     }
 
-    @Suite(.optIn) struct Long {
+    @Suite(.optIn(.long)) struct Long {
         @Test(
             arguments: [FuzzedParser.record, .backup],
             ["-1", "\(Int64.max)", "\(UInt64.max)"]

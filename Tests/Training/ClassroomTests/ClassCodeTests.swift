@@ -5,7 +5,7 @@ import Testing
 
 @testable import Classroom
 
-@Suite(.optIn) struct ClassCodeTests {
+@Suite(.optIn(.classroom)) struct ClassCodeTests {
     private static let code = ClassCode(
         certificate: SHA256.digest(of: [1]),
         secret: SHA256.digest(of: [2])

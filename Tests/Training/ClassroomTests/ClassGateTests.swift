@@ -12,7 +12,7 @@ import Testing
 @testable import Classroom
 
 /// Tests a trainer and learners that share only a loopback port.
-@Suite(.optIn) struct ClassGateTests {
+@Suite(.optIn(.classroom)) struct ClassGateTests {
     @Test func `a remote learner is listed like a local learner until leaving`()
         async throws
     {

@@ -176,7 +176,7 @@ struct FuzzTests {
         }
     }
 
-    @Suite(.optIn) struct Long {
+    @Suite(.optIn(.long)) struct Long {
         @Test(arguments: UInt64(1)...40)
         func `random keys, snapshots and sizes never crash or draw off screen`(seed: UInt64) {
             var random = SeededGenerator(seed: seed)

@@ -9,7 +9,7 @@ import Testing
 
 /// Applies random changes and node failures, then checks that an idle rollout predicts no progress.
 enum RandomStatusTests {
-    @Suite(.optIn) struct Long {
+    @Suite(.optIn(.long)) struct Long {
         private static let port = PortConfig(
             targetPort: 80,
             publishedPort: 9002,

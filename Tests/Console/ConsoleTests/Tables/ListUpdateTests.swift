@@ -10,7 +10,7 @@ import Testing
 
 /// Compares incrementally updated task lists with lists built from scratch.
 struct ListUpdateTests {
-    @Suite(.optIn) struct Long {
+    @Suite(.optIn(.long)) struct Long {
         @Test(arguments: UInt64(1)...40)
         func `an incrementally updated list equals a rebuilt list`(seed: UInt64) {
             var scenario = ListScenario(seed: seed)

@@ -6,7 +6,7 @@ import Testing
 
 /// Tests Swarm's guarantees with real replicas under `skep local`.
 @Suite(
-    .optIn,
+    .optIn(.real),
     .enabled(
         if: Lab.obstacle == nil,
         "SKIPPED: cannot test skep local on an engine: \(Lab.obstacle ?? "")"

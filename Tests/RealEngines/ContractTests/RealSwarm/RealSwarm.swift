@@ -9,7 +9,7 @@ import UncheckedWrites
 
 /// Tests that Docker and skep can take turns on a real swarm with identical results.
 @Suite(
-    .optIn,
+    .optIn(.real),
     .serialized,
     .enabled(
         if: Lab.obstacle == nil,

@@ -8,7 +8,7 @@ import Testing
 /// Each test runs all of its cases on one swarm, because creating a swarm takes longer than most
 /// commands.
 @Suite(
-    .optIn,
+    .optIn(.real),
     .serialized,
     .enabled(
         if: Lab.obstacle == nil,

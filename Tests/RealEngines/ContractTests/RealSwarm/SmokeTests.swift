@@ -2,7 +2,7 @@ import SuiteKit
 import Testing
 
 /// Runs the main commands on one real engine, and checks their results with docker.
-@Suite(.optIn) struct SmokeTests {
+@Suite(.optIn(.real)) struct SmokeTests {
     private static let stack = """
         services:
           web:
