@@ -278,9 +278,9 @@ struct Dialog: Sendable {
         return ordered(lessonButtons, hasOffers ? contents.offers.indices.map(Focus.offer) : [])
     }
 
-    /// Puts the offers after the dialog's own buttons, or directly after Cancel if those accept a risk.
+    /// Puts the offers after the dialog's own buttons, or directly after Cancel if they end a refused release.
     func ordered<Button>(_ own: [Button], _ offers: [Button]) -> [Button] {
-        contents.needsAcceptance ? own.prefix(1) + offers + own.dropFirst() : own + offers
+        contents.refusedRelease != nil ? own.prefix(1) + offers + own.dropFirst() : own + offers
     }
 
     /// The buttons that lesson files know, which count the presses of Tab.

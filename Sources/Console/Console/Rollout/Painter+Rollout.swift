@@ -62,15 +62,16 @@ extension Painter {
         if view.rows.contains(where: { !$0.row.stretches.allSatisfy(\.isSeen) }) {
             legend += Span("┄ unseen ", .dim)
         }
-        let start = max(
-            0,
-            min(columns.timeline.lowerBound, view.layout.heading.columns + 1 - legend.width)
-        )
+        // The legend can also use the blank part of the previous column, to spare the next title.
+        let excess = max(0, columns.timeline.lowerBound + legend.width - columns.state.lowerBound)
+        let preferred = columns.timeline.lowerBound - (excess <= 6 ? excess : 0)
+        let start = max(0, min(preferred, view.layout.heading.columns + 1 - legend.width))
         var area = view.layout.heading.splitLeft(start).rest
         while legend.width > area.columns + 1 { legend.spans.removeLast() }
         if view.period == nil || columns.timeline.isEmpty { legend = Line() }
         let covered = start..<start + legend.width
-        for (title, range) in columns.headings where !range.overlaps(covered) {
+        for (title, range) in columns.headings
+        where !range.prefix(title.localized.safe.width + 1).overlaps(covered) {
             write(title.localized, range, .heading, in: view.layout.heading)
         }
         draw([legend], in: &area)

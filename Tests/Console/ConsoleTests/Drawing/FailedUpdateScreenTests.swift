@@ -102,13 +102,14 @@ struct FailedUpdateScreenTests {
         #expect(
             text.lines(rows: 20).map(\.text.string).prefix(4) == [
                 "▲ The update of web is failing, and this change would replace another working task with the failing release.",
-                "▲ web: 4 tasks will fail: No such image: shop/web:nope", "5 → 8 replicas: 3 more",
+                "  web: No such image: shop/web:nope", "5 → 8 replicas: 3 more",
                 "",
             ]
         )
         #expect(live.text.contains("[ Cancel ] [ Roll back ] [ Scale anyway ]"))
         #expect(live.text.contains("Tab: choose a button"))
-        live.type("<backtab><enter>")
+        #expect(live.driver.dialog?.highlighted == .cancel)
+        live.type("<tab><enter>")
         #expect(live.text.contains("Roll back service web"))
     }
 

@@ -139,7 +139,7 @@ struct NodeActionTests {
         // The database needs that label.
         driver.type("<enter>")
         #expect(driver.takeCommands() == [])
-        driver.type("<tab><tab><enter>")
+        driver.type("<tab><enter>")
         #expect(
             try driver.takeCommands() == [update(4) { $0.labels = ["zone": "c", "tier": "front"] }]
         )

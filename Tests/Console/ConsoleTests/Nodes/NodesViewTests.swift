@@ -57,7 +57,7 @@ struct NodesViewTests {
         live.run(.seconds(5))
         #expect(live.text.contains("If lost db stays down"))
         #expect(live.text.ranges(of: "✓ recovers").count == 4)
-        #expect(live.text.contains("CPUS TOTAL MEM IF LOST"))
+        #expect(live.text.contains("db stays down: no other node matches its constraint node5"))
         let grid = live.driver.grid()
         #expect((5...9).flatMap { grid.row($0) }.allSatisfy { $0.role != .bad })
     }

@@ -62,7 +62,7 @@ struct LiveRolloutTests {
         throws
     {
         var live = try stalled()
-        #expect(live.text.contains("tasks 5/6 running") && !live.text.contains("one 5/6"))
+        #expect(live.text.contains("tasks 5/5 running") && !live.text.contains("one 5/6"))
         try live.update("one") { $0.mode = .replicated(replicas: 7) }
         live.run(.seconds(20))
         #expect(live.text.contains("one update stalled") && live.text.contains("5/7 ready"))

@@ -31,6 +31,15 @@ struct DataAcceptanceTests {
         #expect(driver.takeProcedures().count == 1)
     }
 
+    @Test func `a second enter presses the highlighted Cancel`() {
+        var driver = driver()
+        driver.command("drain node2")
+        driver.type("<enter>")
+        #expect(driver.text.contains("Enter or Esc: cancel"))
+        driver.type("<enter>")
+        #expect(driver.dialog == nil && driver.takeProcedures().isEmpty)
+    }
+
     @Test func `the dialog reports each risk of the subcommand once`() throws {
         var live = try LiveCluster(workers: 1)
         try live.create("files", replicas: 4) {

@@ -112,7 +112,7 @@ struct JobAtWorkTests {
         live.command("label job a=b")
         #expect(live.text.contains("The job reruns from the start"))
         #expect(!live.text.contains("do not apply to containers"))
-        live.type("<tab><tab><enter>")
+        live.type("<tab><enter>")
         #expect(try live.service("job").jobStatus?.iteration == 1)
     }
 

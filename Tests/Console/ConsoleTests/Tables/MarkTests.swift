@@ -100,10 +100,10 @@ struct MarkTests {
         var driver = driver("nodes")
         driver.type("jj<space><space>^d")
         #expect(driver.text.contains("node3: ✗ skipped: demote the node first"))
-        driver.type("2 nodes<enter><enter>")
+        driver.type("2 nodes<enter>")
         // The database of the second node needs consent.
         #expect(driver.takeCommands() == [])
-        driver.type("<tab><tab><enter>")
+        driver.type("<tab><enter>")
         #expect(driver.takeCommands() == [.removeNode(demo.nodes[3], force: true)])
     }
 
