@@ -36,7 +36,7 @@ enum BackupFile {
         // JSON has no zero bytes, and every tar archive has some.
         guard member != nil || !bytes.contains(0) else {
             throw RunError(
-                "\(path): the file is damaged or is not a skep backup. Use an archive with \(SwarmBackup.fileName), or that file in UTF-8."
+                "\(path): the file is damaged or is not a skep backup. Use an archive with \(SwarmBackup.fileName) at its top level, or that file in UTF-8."
             )
         }
         do {

@@ -14,10 +14,16 @@ package struct PrivateFile: Sendable {
             throw RunError("cannot write \(path): it is not a regular file")
         }
         // A rename would replace a symbolic link, instead of the file that it points to.
-        let target = realpath(path, nil)
-        defer { free(target) }
-        let isLink = lstat(path, &existing) == 0 && existing.st_mode & S_IFMT == S_IFLNK
-        let final = isLink ? target.map { String(cString: $0) } ?? path : path
+        var final = path
+        if lstat(path, &existing) == 0, existing.st_mode & S_IFMT == S_IFLNK {
+            guard let target = realpath(path, nil) else {
+                throw RunError(
+                    "cannot write \(path): it is a symbolic link to a file that does not exist. Name that file instead."
+                )
+            }
+            final = String(cString: target)
+            free(target)
+        }
         do { file = try AtomicFile(for: final) } catch { throw Self.failure(error, path) }
     }
 
@@ -38,6 +44,9 @@ package struct PrivateFile: Sendable {
     func append(_ bytes: [UInt8]) throws(RunError) {
         do { try file.append(bytes) } catch { throw Self.failure(error, file.path) }
     }
+
+    /// Removes an unfinished file now, because another task can keep it alive until skep exits.
+    func discard() { unlink(draft) }
 
     func commit() throws(RunError) {
         do { try file.commit() } catch { throw Self.failure(error, file.path) }

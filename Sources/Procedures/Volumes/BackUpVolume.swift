@@ -38,6 +38,7 @@ package struct BackUpVolume: VolumeProcedure {
         try await runner.nodes.session.snapshot().requireOriginal()
         let path = output.expandingHome
         let file = try VolumeOutput(path, runner.progress)
+        defer { file.discardUnfinished() }
         let progress = runner.progress
         let inventories = await runner.engines.inventories()
         let source = try await runner.open(on: node, inventories)

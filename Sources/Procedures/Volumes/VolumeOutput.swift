@@ -22,6 +22,8 @@ actor VolumeOutput {
         if file == nil { try frontEnd.write(archive: []) }
     }
 
+    nonisolated func discardUnfinished() { file?.discard() }
+
     /// Returns the number of bytes so far.
     func append(_ bytes: [UInt8]) async throws -> Int64 {
         // A backup that a restore would reject must not succeed.

@@ -93,6 +93,17 @@ struct LogFilter: Hashable, Sendable {
 
     var isEmpty: Bool { terms.isEmpty }
 
+    /// Whether a pattern has needed too many steps for a line, which then did not match.
+    var hasReachedLimit: Bool {
+        terms.contains { term in
+            switch term.test {
+            case .text(let searches, _): searches.contains(where: \.hasReachedLimit)
+            case .anchored(let search): search.hasReachedLimit
+            default: false
+            }
+        }
+    }
+
     /// Whether the filter excludes whole tasks.
     var selectsTasks: Bool {
         terms.contains {

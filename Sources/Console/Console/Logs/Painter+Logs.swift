@@ -217,6 +217,9 @@ extension Painter {
         if let (followed, all) = model.followedSources(of: page), followed < all {
             line += Span(" · \(followed) of \(all) sources", .warn)
         }
+        if buffer.scan.filter.hasReachedLimit || page.view.search.hasReachedLimit {
+            line += Span(" · pattern too complex, lines may be missing", .warn)
+        }
         if !buffer.scan.filter.text.isEmpty {
             line += Span(" filter: \(buffer.scan.filter.text)", .match)
             if let problem = buffer.scan.filter.problem {

@@ -56,6 +56,8 @@ extension KoreanTexts {
             아직 로그가 없습니다
         %@% scanned
             %@% 검색
+        · pattern too complex, lines may be missing
+            · 패턴이 너무 복잡해 빠진 줄이 있을 수 있음
         · %@ dropped
             · %@줄 버림
         · FROZEN, %@ newer
