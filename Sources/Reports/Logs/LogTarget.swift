@@ -43,9 +43,7 @@ package enum LogTarget: Hashable, Sendable {
             case .task(let id): [.task(id)]
             case .service(let id): [.service(id)]
             case .stack(let name):
-                store.services.filter { $0.stack == name }.sorted { $0.name < $1.name }.map {
-                    .service($0.id)
-                }
+                store.services { $0.stack == name }.map { .service($0.id) }
             case .node(let id):
                 store.tasks(on: id).filter { $0.state >= .starting }
                     .sorted { ($0.isDead ? 1 : 0, $0.id) < ($1.isDead ? 1 : 0, $1.id) }.map {

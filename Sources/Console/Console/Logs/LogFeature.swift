@@ -154,7 +154,9 @@ extension ConsoleModel {
         since: Moment? = nil,
         tail: Int? = nil
     ) -> [ConsoleEffect] {
-        guard let present = history.past?.present ?? cluster else { return [] }
+        guard let present = history.past?.present ?? cluster,
+            logs.merged.count(in: buffer) < MergedLogs.limit
+        else { return [] }
         var effects: [ConsoleEffect] = []
         for source in target.sources(in: present.store) where logs.merged.wants(source, in: buffer)
         {
