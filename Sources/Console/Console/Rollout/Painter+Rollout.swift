@@ -65,16 +65,23 @@ extension Painter {
         // The legend can also use the blank part of the previous column, to spare the next title.
         let excess = max(0, columns.timeline.lowerBound + legend.width - columns.state.lowerBound)
         let preferred = columns.timeline.lowerBound - (excess <= 6 ? excess : 0)
-        let start = max(0, min(preferred, view.layout.heading.columns + 1 - legend.width))
+        let start = max(0, min(preferred, view.layout.heading.columns - legend.width))
         var area = view.layout.heading.splitLeft(start).rest
-        while legend.width > area.columns + 1 { legend.spans.removeLast() }
+        while legend.width > area.columns { legend.spans.removeLast() }
         if view.period == nil || columns.timeline.isEmpty { legend = Line() }
         let covered = start..<start + legend.width
         for (title, range) in columns.headings
-        where !range.prefix(title.localized.safe.width + 1).overlaps(covered) {
+        where !range.prefix(title.localized.width + 1).overlaps(covered) {
             write(title.localized, range, .heading, in: view.layout.heading)
         }
         draw([legend], in: &area)
+        let tasks = Line("● up ○ starting ◌ stopping", .dim)
+        let (left, right) = view.layout.heading.splitLeft(view.layout.heading.columns - tasks.width)
+        if !columns.old.isEmpty,
+            left.columns > max(covered.upperBound, columns.state.lowerBound + 5)
+        {
+            grid.write(tasks, row: right.row, column: right.column, in: right)
+        }
     }
 
     private func summary(of view: RolloutView, _ page: RolloutPage, in area: Rect) -> [Line] {

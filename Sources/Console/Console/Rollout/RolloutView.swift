@@ -42,7 +42,7 @@ struct RolloutLayout: Hashable, Sendable {
         let inner = PaneLayout(content).inner
         let most =
             inner.rows >= 22 ? inner.rows / 4 : (inner.rows >= 8 ? 3 : (inner.rows >= 3 ? 1 : 0))
-        let reserved = favorsChart && hasGraph ? min(tableRows, 7) + Self.leastGraphRows : 0
+        let reserved = favorsChart && hasGraph ? min(tableRows, 8) + Self.leastGraphRows : 0
         let top = inner.rows - reserved
         var rest = inner
         (lead, rest) = rest.splitTop(min(leadRows, reserved > 0 ? max(1, top - 1) : top))
@@ -53,7 +53,9 @@ struct RolloutLayout: Hashable, Sendable {
         (heading, rest) = rest.splitTop(rest.rows >= 3 && top > 1 ? 1 : 0)
         let probeRows = min(probeRows, rest.rows / 2)
         rest = rest.splitBottom(probeRows).rest
-        let lower = rest.rows - min(tableRows, max(7, rest.rows / 2))
+        // The slots win over the log and a tall graph, but leave the graph its least rows.
+        let mostSlots = max(rest.rows > 10 ? 8 : 7, rest.rows - 9)
+        let lower = rest.rows - min(tableRows, mostSlots)
         (rows, rest) = rest.splitBottom(lower >= Self.leastGraphRows ? lower : 0)
         let below = Rect(
             row: rows.endRow,

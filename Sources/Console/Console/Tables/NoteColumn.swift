@@ -7,7 +7,7 @@ import Reports
 /// It is not a property of the objects, so exports, filters and sort orders do not have it.
 struct NoteColumn: Equatable, Sendable {
     private static let widths = 12...56
-    /// A table this wide keeps all the earlier columns.
+    /// A table this wide keeps all the earlier columns, unless a note is very long.
     private static let wideTable = 100
     private static let imageWidth = 20
     /// A shorter note would lose its meaning, so the image gives way to it.
@@ -25,6 +25,7 @@ struct NoteColumn: Equatable, Sendable {
         guard cells.contains(where: { !$0.text.isEmpty }),
             let last = columns.firstIndex(where: { $0.id == predecessor })
         else { return }
+        let longest = cells.map(\.text.width).max() ?? 0
         var room = width
         for (index, column) in columns[...last].enumerated() {
             columns[index].rank = min(column.rank, Self.gaugeRank)
@@ -34,7 +35,9 @@ struct NoteColumn: Equatable, Sendable {
                 continue
             }
             let texts = rows.map { $0[index].text }
-            if width >= Self.wideTable { columns[index].usualValue = nil }
+            if width >= Self.wideTable, longest <= Self.widths.upperBound {
+                columns[index].usualValue = nil
+            }
             if texts.allSatisfy({ $0 == columns[index].usualValue }) { continue }
             let content = min(column.maximum, ColumnLayout.contentWidth(of: index, in: rows))
             room -= max(column.heading.width + 1, content) + ColumnLayout.gap
@@ -46,7 +49,7 @@ struct NoteColumn: Equatable, Sendable {
             let limit =
                 width >= Self.wideTable ? Self.imageWidth : columns[image].leastFlexibleWidth
             let needed = min(rows.map { $0[image].text.width }.max() ?? 0, limit) + ColumnLayout.gap
-            let note = min(cells.map(\.text.width).max() ?? 0, Self.readableWidth)
+            let note = min(longest, Self.readableWidth)
             if image > last, room - needed >= note {
                 room -= needed
                 columns[image].rank = columns[last].rank

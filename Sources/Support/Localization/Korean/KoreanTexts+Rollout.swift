@@ -304,6 +304,8 @@ extension KoreanTexts {
             ▄ 시작
         ▆ monitor
             ▆ 관찰
+        ● up ○ starting ◌ stopping
+            ● 실행 ○ 시작 중 ◌ 중지 중
         · none
             · 없음
         ━ new
