@@ -47,7 +47,7 @@ extension ConsoleModel {
         PresenterFeature.self, ReplayFeature.self, TypingFeature.self, ErrorSampleFeature.self,
         ProbeFeature.self, DiagnosticsFeature.self, SubcommandFeature.self, ClaimFeature.self,
         IncidentFeature.self, InventoryFeature.self, FireDrillFeature.self, CrashFeature.self,
-        DiskFeature.self, ChangeListFeature.self,
+        DiskFeature.self, ChangeListFeature.self, StackRefreshFeature.self,
     ]
 
     /// Sends an event to every feature, and returns their effects.

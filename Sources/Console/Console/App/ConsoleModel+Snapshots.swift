@@ -31,9 +31,13 @@ extension ConsoleModel {
             }
             flashChanges(differences, from: before, to: next)
         }
-        checkDialog(against: next)
-        refreshText()
+        if !StackRefreshFeature.postpones(differences, in: &self) { refreshDialogAndText() }
         return effects + askAgain() + askPlacement() + notices(of: differences)
+    }
+
+    mutating func refreshDialogAndText() {
+        if let cluster { checkDialog(against: cluster) }
+        refreshText()
     }
 
     private mutating func takeFirst(_ snapshot: ClusterSnapshot) -> [ConsoleEffect] {

@@ -64,6 +64,7 @@ package struct ConsoleModel: Sendable {
     var access = AccessFeature()
     var background = BackgroundFeature()
     var errorSample = ErrorSampleFeature()
+    var stackRefresh = StackRefreshFeature()
     var probe = ProbeFeature()
     var claims = ClaimFeature()
     var diagnostics = DiagnosticsFeature()
