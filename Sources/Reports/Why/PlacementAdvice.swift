@@ -9,10 +9,10 @@ import SwarmStore
 struct PlacementAdvice {
     private(set) var reason: LocalizedText
     private(set) var fixes: [Fix]
-    private var unavailableNode: Node?
+    private var briefReason: LocalizedText?
 
     /// The reason in a few words.
-    var brief: LocalizedText { unavailableNode.map(Self.brief(unavailable:)) ?? reason }
+    var brief: LocalizedText { briefReason ?? reason }
 
     static func brief(unavailable node: Node) -> LocalizedText {
         let name = node.displayName
@@ -33,7 +33,8 @@ struct PlacementAdvice {
         let allowed = available.filter { rules.allMatch($0) }
         if let node = Self.awaited(among: matching, in: store) {
             (reason, fixes) = Self.unavailable(node, in: store)
-            unavailableNode = node
+            let state = Self.brief(unavailable: node)
+            briefReason = matching.count == 1 ? "\(state) and is its only node" : state
             if let claim = Claim(of: service, in: store, now: store.now),
                 claim.kind == .maintenance,
                 claim.state == .running
@@ -41,7 +42,7 @@ struct PlacementAdvice {
                 // The user's command may be running on that node.
                 fixes = [Fix(claim.remedy)]
             } else if service.spec.pin != nil {
-                reason = "it is pinned to its data, and \(Self.brief(unavailable: node))"
+                reason = "it is pinned to its data, and \(state)"
                 fixes = [fixes[0], .leavingData(service)]
             }
         } else if let pin = service.spec.pin, service.spec.marker == nil,

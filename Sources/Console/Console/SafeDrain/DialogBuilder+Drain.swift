@@ -166,7 +166,12 @@ extension DialogBuilder {
 
     /// Names the services that any drain takes down, because they can run on no other node.
     private func addBoundServices(of node: Node, to contents: inout DialogContent) {
-        let bound = Risk.replicatedServices(on: node, in: store).filter {
+        // The services that wait for a node that is down have no task there.
+        let candidates =
+            node.status.state == .ready
+            ? Risk.replicatedServices(on: node, in: store)
+            : store.services { $0.spec.mode.replicas != 0 }
+        let bound = candidates.filter {
             $0.spec.pin == nil && $0.isBound(to: node.id, in: store)
         }
         guard let first = bound.first else { return }

@@ -242,6 +242,8 @@ extension KoreanTexts {
             skep why %@ 참고
         %@ is down
             %@ 다운
+        %@ and is its only node
+            %@, 다른 노드에서는 실행할 수 없음
         %@ is drained
             %@ 드레인됨
         %@ is paused
