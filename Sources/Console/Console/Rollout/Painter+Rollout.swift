@@ -30,6 +30,12 @@ extension Painter {
         }
         let columns = RolloutColumns(width: view.layout.rows.columns, slots: names)
         drawHeading(of: view, columns)
+        if !columns.old.isEmpty, PaneLayout(rect).isFramed {
+            drawTitle(
+                Line("tasks: ● running ○ starting ◌ stopping - stopped", .dim),
+                on: rect.splitBottom(1).bottom
+            )
+        }
         rowsBuilt += view.rows.count
         area = view.layout.rows
         for (index, (row, progress)) in view.rows.enumerated() {
@@ -75,13 +81,6 @@ extension Painter {
             write(title.localized, range, .heading, in: view.layout.heading)
         }
         draw([legend], in: &area)
-        let tasks = Line("● up ○ starting ◌ stopping", .dim)
-        let (left, right) = view.layout.heading.splitLeft(view.layout.heading.columns - tasks.width)
-        if !columns.old.isEmpty,
-            left.columns > max(covered.upperBound, columns.state.lowerBound + 5)
-        {
-            grid.write(tasks, row: right.row, column: right.column, in: right)
-        }
     }
 
     private func summary(of view: RolloutView, _ page: RolloutPage, in area: Rect) -> [Line] {

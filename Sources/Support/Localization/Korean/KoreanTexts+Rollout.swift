@@ -306,8 +306,8 @@ extension KoreanTexts {
             ▄ 시작
         ▆ monitor
             ▆ 관찰
-        ● up ○ starting ◌ stopping
-            ● 실행 ○ 시작 중 ◌ 중지 중
+        tasks: ● running ○ starting ◌ stopping - stopped
+            태스크: ● 실행 중 ○ 시작 중 ◌ 중지 중 - 중지됨
         · none
             · 없음
         ━ new
