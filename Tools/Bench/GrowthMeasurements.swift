@@ -28,7 +28,7 @@ extension Measurement {
             defer { swarm.close() }
             return try rows.map { row in
                 let seconds = try time(row, swarm)
-                // The whole run takes half an hour.
+                // The whole run takes many minutes.
                 BenchProgram.complain("\(count) services: \(row.line): \(Int(seconds * 1e3)) ms")
                 return seconds
             }
@@ -78,23 +78,25 @@ extension Measurement {
         try session.see("nodes 10/10 ready")
         if let setup = row.setup {
             try session.type(":\(setup)<enter>")
-            _ = try session.cpuWhenIdle()
+            _ = session.cpuWhenIdle()
         }
         try session.type(":\(row.line)")
         try session.see(":\(row.line)")
-        let start = try session.cpuWhenIdle()
+        let start = session.cpuWhenIdle()
         try session.type("<enter>")
         // The prompt stays open to show an error.
         try session.seeNo(":\(row.line)  ")
-        return try session.cpuWhenIdle() - start
+        return session.cpuWhenIdle() - start
     }
 }
 
 extension TerminalSession {
     /// Waits until the program has been nearly idle for a quarter of a second, and returns its CPU seconds.
-    fileprivate func cpuWhenIdle() throws -> Double {
+    ///
+    /// A view of running updates is never idle, so the wait ends after ten seconds.
+    fileprivate func cpuWhenIdle() -> Double {
         let process = terminal.processID
-        for _ in 0..<2_400 {
+        for _ in 0..<40 {
             let before = ProcessUsage.cpu(of: process)
             watch(for: .milliseconds(250))
             let after = ProcessUsage.cpu(of: process)
@@ -102,6 +104,6 @@ extension TerminalSession {
             let threads = [process, getpid()].map(ProcessUsage.runnableThreads)
             if after - before < 0.005, threads == [0, 1] { return after }
         }
-        throw Unmeasurable("the console is still busy after ten minutes")
+        return ProcessUsage.cpu(of: process)
     }
 }
