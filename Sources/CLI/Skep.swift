@@ -4,7 +4,7 @@ import ArgumentParser
 ///
 /// Without a subcommand, it opens the console on the user's simulated cluster.
 struct Skep: AsyncParsableCommand {
-    static let version = "0.5.0"
+    static let version = "0.6.0"
 
     static let configuration = CommandConfiguration(
         commandName: "skep",
