@@ -86,7 +86,7 @@ package struct VolumeArchive {
         switch kind {
         case .unsupported:
             throw invalid(
-                "has a type that Docker cannot extract. Create the archive without --sparse"
+                "has a type that Docker cannot extract. Create the archive without --sparse, --label and --listed-incremental"
             )
         case .hardLink:
             guard let target = self.key(ofPathInside: entry.link).flatMap({ kinds[$0] }),
