@@ -1,7 +1,9 @@
 import FoundationEssentials
 package import Testing
 
-/// The tests that run together in a process of their own. `Tests/run.sh --group` selects them.
+/// The tests that run together in a process of their own.
+///
+/// `Tests/run.sh --group` selects them.
 package enum SuiteGroup: String {
     /// Waits for a socket, a terminal or a process, and would miss its timeouts next to CPU-bound tests.
     case system
