@@ -98,12 +98,7 @@ struct FindingsFeature: ConsoleFeature {
             guard cluster.store.tally(of: id).live > smallService,
                 let service = cluster.store.service(id)
             else { return nil }
-            let diagnosis = cluster.diagnosis(
-                of: service,
-                rollouts: model.shownRollouts,
-                now: model.clusterNow
-            )
-            return diagnosis.briefCause.map { (id, $0) }
+            return model.diagnosis(of: service, in: cluster).briefCause.map { (id, $0) }
         }
     }
 
@@ -119,9 +114,8 @@ extension ConsoleModel {
         guard let root = match?.origin?.root ?? match, let cluster else { return nil }
         let service = root.service.flatMap { cluster.store.service($0) }
         let cause =
-            service.flatMap {
-                cluster.diagnosis(of: $0, now: clusterNow).briefCause(among: findings.causes)
-            } ?? root.cause
+            service.flatMap { diagnosis(of: $0, in: cluster).briefCause(among: findings.causes) }
+            ?? root.cause
         let head = root.shownSeverity.symbol.safe + " " + root.brief
         let line = Line(cause.isEmpty ? head : head + ": " + cause.safe, root.shownSeverity.role)
         let affected = findings.all.filter { $0.origin?.root.subject == root.subject }.map(\.name)

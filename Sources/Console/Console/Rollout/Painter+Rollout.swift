@@ -30,11 +30,10 @@ extension Painter {
         }
         let columns = RolloutColumns(width: view.layout.rows.columns, slots: names)
         drawHeading(of: view, columns)
-        if !columns.old.isEmpty, PaneLayout(rect).isFramed {
-            drawTitle(
-                Line("tasks: ● running ○ starting ◌ stopping - stopped", .dim),
-                on: rect.splitBottom(1).bottom
-            )
+        let legend = Line("tasks: ● running ○ starting ◌ stopping - stopped", .dim)
+        let border = rect.splitRight(legend.width + 6)
+        if !columns.old.isEmpty, PaneLayout(rect).isFramed, title.width + 4 <= border.rest.columns {
+            drawTitle(legend, on: border.right)
         }
         rowsBuilt += view.rows.count
         area = view.layout.rows

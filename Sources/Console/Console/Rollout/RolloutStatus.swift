@@ -106,6 +106,11 @@ struct RolloutStatus {
 }
 
 extension ConsoleModel {
+    /// Diagnoses a service at the displayed time, including whether its update has stalled.
+    func diagnosis(of service: Service, in cluster: ClusterState) -> ServiceDiagnosis {
+        cluster.diagnosis(of: service, rollouts: shownRollouts, now: clusterNow)
+    }
+
     /// Returns the verdict that every screen shows for a service's latest update.
     func rolloutStatus(_ diagnosis: ServiceDiagnosis) -> RolloutStatus {
         let id = diagnosis.service.id

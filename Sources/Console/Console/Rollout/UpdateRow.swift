@@ -26,7 +26,7 @@ struct UpdateRow {
 
     init(of service: Service, in cluster: ClusterState, _ model: ConsoleModel) {
         let now = model.clusterNow
-        let diagnosis = cluster.diagnosis(of: service, rollouts: model.shownRollouts, now: now)
+        let diagnosis = model.diagnosis(of: service, in: cluster)
         let update = model.updates[service.id]
         let image = service.spec.task.container.image
         self.service = service.id

@@ -91,7 +91,7 @@ struct SelectionDetails {
     }
 
     private func lines(about service: Service) -> [Line] {
-        let diagnosis = cluster.diagnosis(of: service, now: model.clusterNow)
+        let diagnosis = model.diagnosis(of: service, in: cluster)
         var lines: [Line] = [[model.rolloutStatus(diagnosis).span]]
         if model.surface == .services, model.updates[service.id] == nil, !diagnosis.workload.exits {
             lines = []

@@ -137,6 +137,8 @@ struct UpdatesViewTests {
         live.run(.seconds(30))
         live.type("5")
         #expect(live.text.contains("✗ STALLED insufficient resources"))
+        live.type("3")
+        #expect(live.text.contains("✗ STALLED") && !live.text.contains("UPDATING"))
     }
 
     @Test func `a borrowed action leaves a key to the screen that uses it`() {
