@@ -227,8 +227,9 @@ struct ForecastRecord {
     func isTravelling(_ task: SwarmTask) -> Bool {
         if task.isDead { return false }
         if task.desiredState > .complete {
-            // An unreachable node will not report that the task has stopped.
-            guard let id = task.nodeID else { return true }
+            // Only a reachable node reports that the task has stopped. After a rollback, a task without a
+            // node stays pending.
+            guard let id = task.nodeID else { return false }
             return last.node(id)?.status.state == .ready && !dark.contains(id)
         }
         if task.state == .running { return false }

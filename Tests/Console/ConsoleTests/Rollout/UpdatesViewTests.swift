@@ -141,6 +141,18 @@ struct UpdatesViewTests {
         #expect(live.text.contains("✗ STALLED") && !live.text.contains("UPDATING"))
     }
 
+    @Test func `the rollback of an update that found no node is expected to finish`() throws {
+        var live = try shop()
+        try live.update("shop_web") { $0.task.resources.reservations.memoryBytes = 1 << 40 }
+        live.run(.seconds(30))
+        live.type("5^l")
+        live.run(.seconds(1))
+        #expect(live.text.contains("LOWEST") && !live.text.contains("Stalls"))
+        live.type("<enter>")
+        live.run(.seconds(180))
+        #expect(live.findings.filter(\.isProblem).isEmpty)
+    }
+
     @Test func `a borrowed action leaves a key to the screen that uses it`() {
         let keymap = Keymap(overrides: ["service.scale": [.character("n")]])
         #expect(keymap.conflicts == [])
