@@ -163,7 +163,7 @@ package struct ForecastResponse {
         if forecast.replicas.isEmpty { return ("No tasks move", .ok) }
         let short = forecast.services.filter(\.isShort)
         guard let longest = short.map(\.below).max() else {
-            return ("\(result) with no drop in running replicas", .ok)
+            return ("\(result) with no temporary drop in replicas", .ok)
         }
         let time = Age.length(longest)
         return ("\(result); fewer replicas of \(names(short)) run for up to \(time)", .ok)

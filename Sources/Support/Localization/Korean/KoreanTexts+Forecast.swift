@@ -366,8 +366,8 @@ extension KoreanTexts {
             변경이 성공합니다
         %@, but one more manager failure would break the quorum
             %@. 하지만 매니저가 하나 더 실패하면 쿼럼을 잃습니다
-        %@ with no drop in running replicas
-            %@. 실행 중인 레플리카는 줄지 않습니다
+        %@ with no temporary drop in replicas
+            %@. 레플리카가 일시적으로 줄어들지 않습니다
         %@; fewer replicas of %@ run for up to %@
             %@. %@의 레플리카가 최대 %@ 동안 줄어듭니다
         %@ will still be down
