@@ -50,6 +50,22 @@ struct HeldReleaseTests {
         #expect(try verdict == .working)
     }
 
+    @Test mutating func `a scale-up may not stop the last old task for one that has no node`()
+        throws
+    {
+        try send(.scale(2))
+        cluster.run(.seconds(30))
+        try cluster.docker(cluster.update { $0.task.resources.reservations.memoryBytes = 1 << 40 })
+        cluster.run(.seconds(30))
+        #expect(try verdict == .waiting)
+        #expect(try plan(.scale(6)).refusal != nil)
+
+        let accepted = try plan(.scale(6), accepting: .release)
+        try cluster.skep(#require(accepted.admitted().first).command)
+        cluster.run(.seconds(30))
+        #expect(try !cluster.store.tasks(of: cluster.service().id).contains(where: \.isServing))
+    }
+
     @Test mutating func `a canary can be scaled while an old task remains`() throws {
         var options = RolloutOptions()
         options.steps = "1"

@@ -93,6 +93,13 @@ struct HeldRelease {
         if let hazard = share ?? untested { return hazard }
         // A scale-down can make the room that the release waits for, so it needs no warning.
         guard verdict == .waiting, effect.addedSlots >= 0 else { return nil }
+        if (spec.update ?? .standard).order != .startFirst, oldTasksLeft(after: 1) <= 0 {
+            return Hazard(
+                .release,
+                "The update of \(name) is waiting for a node, and this change can leave no task of the old release.",
+                unless: remedy
+            )
+        }
         return Hazard(
             .release,
             "\(name): a new task is waiting for a node, and this change can stop another working task for one that must wait too."

@@ -70,6 +70,8 @@ extension KoreanTexts {
             다음 작업이 점유하고 있습니다: %@
         First deploy a fix.
             먼저 수정된 릴리스를 배포하세요.
+        The update of %@ is waiting for a node, and this change can leave no task of the old release.
+            %@의 업데이트가 노드를 기다리고 있으며, 이 변경으로 이전 릴리스의 태스크가 하나도 남지 않을 수 있습니다.
         %@: a new task is waiting for a node, and this change can stop another working task for one that must wait too.
             %@: 새 태스크가 노드를 기다리고 있으며, 이 변경은 정상 태스크를 하나 더 중지하고 대기하는 태스크로 바꿀 수 있습니다.
         %@: the update stays paused, but Swarm replaces one more task.
