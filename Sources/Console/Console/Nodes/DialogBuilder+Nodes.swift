@@ -25,6 +25,7 @@ extension DialogBuilder {
         if !isPromotion {
             contents.rejection = cluster.snapshot.managers.rejection(ofDemoting: node)
         }
+        if node.status.state == .down { return contents }
         contents.addLine(
             isPromotion
                 ? "The node becomes a voting manager. Its tasks keep running."

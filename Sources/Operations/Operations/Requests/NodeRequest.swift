@@ -40,9 +40,13 @@ package struct NodeRequest: ChangeRequest {
         case .role(let role): spec.role = role
         case .labels(let edits): for edit in edits { spec.labels[edit.name] = edit.value }
         }
-        return ChangeDraft(
+        var draft = ChangeDraft(
             subject: node.displayName,
             commands: spec == node.spec ? [] : [node.updating { $0 = spec }]
         )
+        if node.status.state == .down, node.spec.role == .worker, spec.role == .manager {
+            draft.warn("The node is down, so it becomes a manager only when it returns.")
+        }
+        return draft
     }
 }

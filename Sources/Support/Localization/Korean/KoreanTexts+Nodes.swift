@@ -42,6 +42,8 @@ extension KoreanTexts {
             이미 %@입니다
         The node becomes a voting manager. Its tasks keep running.
             매니저 합의에 참여하며 태스크는 그대로입니다.
+        The node is down, so it becomes a manager only when it returns.
+            노드가 다운되어 있어 복귀한 뒤에야 매니저가 됩니다.
         The node becomes a worker. Its tasks keep running.
             워커가 되며 태스크는 그대로입니다.
         Remove node %@

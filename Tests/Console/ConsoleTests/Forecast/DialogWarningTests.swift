@@ -155,6 +155,15 @@ struct DialogWarningTests {
         #expect(demotion.contains("node1 is the leader"))
     }
 
+    @Test func `the promotion of a node that is down is not good news`() throws {
+        var live = try LiveCluster(managers: 3, workers: 1)
+        try live.perform(.fault(.powerOff(live.node("node4").id)))
+        live.run(.seconds(30))
+        live.preview("promote node4")
+        #expect(live.text.contains("becomes a manager only when it returns"))
+        #expect(!live.text.contains("No tasks are affected") && !live.text.contains("keep running"))
+    }
+
     @Test(arguments: [
         ("partition node1 node3", true), ("latency node1 node3 400ms", false),
         ("latency node1 node3 3s", true), ("loss node1 node3 60%", true),
