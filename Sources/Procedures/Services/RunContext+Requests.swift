@@ -43,7 +43,7 @@ extension RunContext {
         let joined = plans.filter(\.draft.joinsRollback).flatMap(\.draft.services).map(\.spec)
         let specs = plans.flatMap(\.commands).compactMap(\.spec) + joined
         try wait.checkDetaching(from: specs, in: before)
-        context.wait.undoCommands = work.compactMap {
+        context.wait.undoCommands = work.filter { !$0.plan.commands.isEmpty }.compactMap {
             ($0.request as? ServiceRequest)?.undoCommand(in: before.store)
         }
         let rollbacks = plans.flatMap(\.draft.rollbacks)

@@ -151,6 +151,8 @@ struct StackRunner: Sendable {
             result = try await follow(&runner, in: loop, wait)
         } else {
             try await send(&runner, in: loop)
+            // A deployment without changes has no record, so an undo would revert the one before it.
+            if runner.number == nil { wait.undoCommands = [] }
             result = try await wait.wait(for: RolloutWatch(runner.services))
         }
         if runner.number != nil, [.done, .failed].contains(result.outcome) {

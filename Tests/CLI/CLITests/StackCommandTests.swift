@@ -79,6 +79,24 @@ import Testing
         #expect(states.count { $0 == "running" } == count)
     }
 
+    @Test(arguments: [false, true])
+    func `only a command that has changed something suggests an undo`(isDeployment: Bool)
+        async throws
+    {
+        let text = try String(contentsOfFile: file, encoding: .utf8)
+        let slow = text.replacing("replicas: 3", with: "replicas: 3, update_config: {delay: 1h}")
+        _ = try swarm.write(slow, to: "s.yml")
+        try #require(try await swarm.skep("deploy", "-c", file, "s").code == 0)
+        _ = try swarm.write(slow.replacing(#"1", configs"#, with: #"2", configs"#), to: "s.yml")
+        let command =
+            isDeployment ? ["deploy", "-c", file, "s"] : ["set", "image", "s_web=plain:2"]
+        for suggestsUndo in [true, false] {
+            let result = try await swarm.skep(command + ["--timeout", "10s"])
+            #expect(result.code == 124, "\(result.errors)")
+            #expect(result.errors.contains("rollout undo") == suggestsUndo, "\(result.errors)")
+        }
+    }
+
     @Test func `a scale to the held count names the count that the canary has deferred`()
         async throws
     {
