@@ -56,7 +56,7 @@ extension OperationWatch {
                 model.lastClientWrite == model.lastDeployment
             else { continue }
             findings.expect(
-                service.spec.pinned(by: nil) == baseline.spec.map(service.userSpec.withRelease),
+                service.spec.withoutMarker == baseline.spec.map(service.userSpec.withRelease),
                 .undoRestoresStack,
                 "the undo left \(service.name) with \(service.image)"
             )

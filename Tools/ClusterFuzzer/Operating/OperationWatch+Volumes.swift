@@ -43,7 +43,9 @@ extension OperationWatch {
             $0.state == .running && $0.isDesired
         }
         let isPinned = model.spec.task.placement.constraints.contains { $0.contains("==") }
-        if isRunning, !isPinned, service.spec == model.spec { volumes[service.id] = nil }
+        if isRunning, !isPinned, service.spec.pinned(by: nil) == model.spec {
+            volumes[service.id] = nil
+        }
     }
 
     /// Checks that from the start of a volume move on, tasks start only with the latest data.
