@@ -156,7 +156,7 @@ extension CausedFailure {
         Self(
             name: "no-command",
             arguments: "\(web) absent",
-            cause: "the command was not found in the image"
+            cause: "starts with absent, which the image does not have"
         ),
         Self(
             name: "not-executable",
