@@ -98,6 +98,18 @@ import Testing
         #expect(driver.text.contains("4/4"))
     }
 
+    @Test func `the report of a node that has gone down no longer counts`() throws {
+        var builder = demo.builder
+        var driver = ConsoleDriver(builder)
+        driver.command("disks")
+        respond(&driver, try #require(calls(&driver).first).id)
+        #expect(driver.text.contains("5 of 5 nodes reported"))
+        builder.change(demo.nodes[4]) { $0.status.state = .down }
+        driver.show(builder)
+        #expect(driver.text.contains("4 of 5 nodes reported"))
+        #expect(driver.text.contains("node5  the node is down"))
+    }
+
     @Test func `confirms a pull, runs it in the background and reports the result`() throws {
         var driver = ConsoleDriver(demo.builder)
         driver.command("pull postgres:17")
