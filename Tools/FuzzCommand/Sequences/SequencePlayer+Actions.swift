@@ -41,7 +41,12 @@ extension SequencePlayer {
             }
         }
         let hasAllNodes = before.store.nodes.allSatisfy { $0.spec.availability == .active }
-        let isRoutine = action.mustSucceed(on: stack) && before.isHealthy() && hasAllNodes
+        // Earlier actions can retire every worker.
+        let hasTarget =
+            ![.drain, .retire].contains(action)
+            || before.store.nodes.contains { $0.spec.role == .worker }
+        let isRoutine =
+            action.mustSucceed(on: stack) && before.isHealthy() && hasAllNodes && hasTarget
         // A failure is also false if the command has done its work.
         let isReached =
             swarm.writeCount != before.writeCount && !action.crashes && swarm.isHealthy()
