@@ -40,6 +40,40 @@ struct UnclearHistoryTests {
         )
     }
 
+    /// Two failing deployments by docker erase the second release, which no wait has recorded.
+    private func cluster(afterAttempts attempts: Int) throws -> TestCluster {
+        var cluster = try TestCluster()
+        try cluster.deploy("web: {image: plain:1}")
+        try cluster.deploy("web: {image: plain:2}")
+        for _ in 0..<attempts { try cluster.deployWithDocker("web: {image: plain:crash}") }
+        return cluster
+    }
+
+    @Test(arguments: [(0, "plain:2"), (2, "plain:1")])
+    func `an abort warns if a release can have been erased`(attempts: Int, good: String) throws {
+        var cluster = try cluster(afterAttempts: attempts)
+        try cluster.deploy("web: {image: plain:3}", steps: "1")
+        let undo = ServiceRequest(.rollback(to: nil), of: try cluster.service("s_web").id)
+        let requests: [any ChangeRequest] = [CanaryRequest(.abort, of: .stack("s")), undo]
+        for plan in requests.map({ $0.plan(in: cluster.snapshot) }) {
+            #expect(plan.draft.rollbacks.map(\.spec.task.container.image) == [good])
+            let warns = plan.warnings.contains { $0.message.contains("may have forgotten") }
+            #expect(warns == (attempts > 0))
+        }
+    }
+
+    @Test(arguments: [(0, "plain:2"), (2, "plain:1")])
+    func `an atomic deployment warns if a release can have been erased`(attempts: Int, good: String)
+        throws
+    {
+        var cluster = try cluster(afterAttempts: attempts)
+        var request = try cluster.request(["web: {image: plain:crash, environment: [A=1]}"])
+        request.rollout.isAtomic = true
+        let messages = cluster.run(try cluster.deployment(of: request)).messages
+        #expect(try cluster.service("s_web").spec.task.container.image == good)
+        #expect(messages.contains { $0.text.contains("may have forgotten") } == (attempts > 0))
+    }
+
     @Test func `a file that means the same as the live spec changes nothing`() throws {
         var cluster = try TestCluster()
         try cluster.deployWithDocker(

@@ -80,7 +80,10 @@ extension ConsoleModel {
         for admitted in supervisor.step(snapshot) {
             let command = admitted.command
             let (title, isFailure) = supervisor.operation.title(of: command, in: snapshot)
-            if isFailure { failures.append(title) }
+            if isFailure, let service = command.service.flatMap({ snapshot.store.service($0) }) {
+                let rollback = try? Rollback(of: service, in: snapshot.store, now: snapshot.now)
+                failures += [rollback?.gapWarning, title].compactMap(\.self)
+            }
             let id = record(step: command, in: snapshot.store, title: title, origin: "skep")
             background.requests.insert(id)
             effects.append(.perform(admitted, id))

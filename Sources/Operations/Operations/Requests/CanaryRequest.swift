@@ -154,6 +154,7 @@ extension ChangeDraft {
         do {
             let rollback = try plan()
             lines.append("\(service.name) returns to \(rollback.target.name).")
+            if let gap = rollback.gapWarning { warn(gap) }
             rollbacks.append(rollback)
             commands.append(rollback.command)
         } catch {

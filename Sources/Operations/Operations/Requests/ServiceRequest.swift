@@ -305,16 +305,16 @@ extension ChangeDraft {
             }
             guard number == nil else { return }
             if let skipped = rollback.skippedText { details.append(skipped) }
-            let history = rollback.history
-            guard service.spec.canary == nil,
-                history.mayLackRelease(between: rollback.target, and: history.current)
-            else { return }
-            if history.needsNoRepair(service, in: store, now: snapshot.now) {
+            guard let gap = rollback.gapWarning else { return }
+            // A canary has not passed its gate, so it must always be possible to end it.
+            if service.spec.canary == nil,
+                rollback.history.needsNoRepair(service, in: store, now: snapshot.now)
+            {
                 rejection = Rollback.Rejection.uncertainTarget(rollback.target.number).text(
                     service: service.name
                 )
             } else {
-                warn(Rollback.gapWarning(for: service.name))
+                warn(gap)
             }
         } catch {
             let text = error.text(service: service.name)

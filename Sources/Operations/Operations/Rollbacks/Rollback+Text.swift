@@ -49,6 +49,12 @@ extension Rollback {
 }
 
 extension Rollback {
+    /// The warning that a newer good release than the target may exist.
+    package var gapWarning: LocalizedText? {
+        guard history.mayLackRelease(between: target, and: history.current) else { return nil }
+        return Self.gapWarning(for: spec.name)
+    }
+
     static func gapWarning(for service: String) -> LocalizedText {
         "Swarm may have forgotten the last good release of \(service), because it no longer lists the tasks from before another client's release."
     }

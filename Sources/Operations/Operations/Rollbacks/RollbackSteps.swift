@@ -110,6 +110,18 @@ package struct RollbackSteps: Sendable {
         }
     }
 
+    /// The services whose histories have a gap after the release that they return to.
+    var uncertain: [String] {
+        let specs = releases.filter { spec in
+            guard let service = store.service(named: spec.name) else { return false }
+            let history = ReleaseHistory(of: service, in: store, now: now)
+            guard let target = history.releases.last(where: { $0.spec.isSameRelease(as: spec) })
+            else { return false }
+            return history.mayLackRelease(between: target, and: history.current)
+        }
+        return specs.map(\.name)
+    }
+
     /// Whether the spec would give the release of a canary or a paused update to every task (G3).
     private func wouldAdvance(_ service: Service, with spec: ServiceSpec) -> Bool {
         guard service.spec.hasUnpromotedRelease || service.spec.isPausedByOperator,

@@ -45,6 +45,8 @@ extension StackDeployment {
             stage = .checkingImages(steps.releases)
             return
         }
+        // The front end has shown the warnings of any other undo with its plan.
+        for gap in undo.gapWarnings(for: steps) where undo.isAutomatic { warn(gap.english) }
         let log = StackLog(of: stack, in: store, now: snapshot.now)
         var draft = StackEntry(by: owner)
         draft.restores = undo.restores

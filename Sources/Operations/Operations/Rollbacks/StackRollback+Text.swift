@@ -25,6 +25,15 @@ extension StackRollbackPlan {
     }
 }
 
+extension StackRollback {
+    /// One warning for each service of which Swarm may have forgotten a newer good release.
+    func gapWarnings(for steps: RollbackSteps) -> [LocalizedText] {
+        // The specs in a deployment's lock do not say how certain they are.
+        let names = uncertain + (takesLock ? steps.uncertain : [])
+        return names.uniqued().filter { steps.kept[$0] == nil }.map(Rollback.gapWarning)
+    }
+}
+
 extension StackRollbackRequest.Rejection {
     package func text(stack: String) -> LocalizedText {
         switch self {

@@ -72,11 +72,10 @@ package struct StackRollbackRequest: Hashable, Sendable {
         for case .removeService(let id) in steps.all.map(\.command) { requester.removed.append(id) }
         let change = ChangePlan(steps.all.map(\.command), by: requester, in: snapshot)
         if let refusal = change.refusals.first { throw .notAdmitted(refusal) }
-        let gaps = rollback.uncertain.filter { steps.kept[$0] == nil }.map(Rollback.gapWarning)
         return StackRollbackPlan(
             rollback: rollback,
             steps: steps,
-            warnings: change.pins + change.warnings.map(\.text) + gaps
+            warnings: change.pins + change.warnings.map(\.text) + rollback.gapWarnings(for: steps)
         )
     }
 

@@ -56,7 +56,17 @@ struct HeldRelease {
                 )
             ]
         }
-        return [isSpread ? spread : carried].compactMap(\.self)
+        return [pause ?? (isSpread ? spread : carried)].compactMap(\.self)
+    }
+
+    /// A pause is a write too, so it cannot save the last old task.
+    private var pause: Hazard? {
+        guard spec.marker?.kind == .pause, !isHeld, oldTasksLeft(after: 1) <= 0 else { return nil }
+        return Hazard(
+            .release,
+            "A pause makes Swarm replace one more task of \(service.name), which would leave no task of the old release.",
+            unless: "To stop the update, run skep rollout undo \(service.name)."
+        )
     }
 
     /// Whether the write changes other settings, and keeps the release.

@@ -1,5 +1,6 @@
 package import Basics
 package import ClusterSession
+import Localization
 import Scheduling
 package import SwarmModel
 import SwarmStore
@@ -246,7 +247,9 @@ package struct ServiceWatch: Sendable {
         let reason =
             isPausedByFailure
             ? cause(ServiceDiagnosis(of: service, in: snapshot)) : failures.last?.message
-        rollbackReason = given ?? reason ?? "its new tasks failed"
+        let failure = given ?? reason ?? "its new tasks failed"
+        let gap = (try? Rollback(of: service, in: snapshot.store, now: snapshot.now))?.gapWarning
+        rollbackReason = gap.map { "\(failure). \($0.english)" } ?? failure
         // The next snapshot reports the rollback, even if the failure had ended the wait.
         reopen()
     }
