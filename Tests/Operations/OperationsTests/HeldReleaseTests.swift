@@ -66,6 +66,22 @@ struct HeldReleaseTests {
         #expect(try !cluster.store.tasks(of: cluster.service().id).contains(where: \.isServing))
     }
 
+    @Test(arguments: [(2, 0), (3, 1)] as [(UInt64, Int)])
+    mutating func `a pause needs consent if it replaces the last old task`(
+        replicas: UInt64,
+        oldTasksAfterward: Int
+    ) throws {
+        try send(.scale(replicas))
+        cluster.run(.seconds(30))
+        try send(.image("plain:2.0"))
+        cluster.run(.seconds(8))
+        #expect(try (plan(.pause).refusal == nil) == (oldTasksAfterward > 0))
+
+        try cluster.skep(#require(plan(.pause, accepting: .release).admitted().first).command)
+        cluster.run(.seconds(60))
+        #expect(cluster.images().count { $0 == "plain:1.0" } == oldTasksAfterward)
+    }
+
     @Test mutating func `a canary can be scaled while an old task remains`() throws {
         var options = RolloutOptions()
         options.steps = "1"

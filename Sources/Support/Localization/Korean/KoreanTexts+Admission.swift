@@ -56,6 +56,10 @@ extension KoreanTexts {
             %@: 정상 태스크가 실패한 릴리스로 교체됩니다
         The update of %@ is failing, and this change would replace another working task with the failing release.
             %@의 업데이트가 실패하고 있으며, 이 변경은 정상 태스크를 하나 더 실패하는 릴리스로 교체합니다.
+        A pause makes Swarm replace one more task of %@, which would leave no task of the old release.
+            일시 중지하면 Swarm이 %@의 태스크를 하나 더 교체하므로 이전 릴리스의 태스크가 남지 않습니다.
+        To stop the update, run skep rollout undo %@.
+            업데이트를 멈추려면 skep rollout undo %@ 명령을 실행하세요.
         First deploy a fix, or roll back with skep rollout undo %@.
             먼저 수정본을 배포하거나 skep rollout undo %@ 명령으로 롤백하세요.
         %@ is in a canary release, and this change would give that release to more tasks.
