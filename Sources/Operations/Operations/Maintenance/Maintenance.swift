@@ -307,11 +307,9 @@ package struct Maintenance: ClusterOperation {
     }
 
     private func unpinServices(from node: Node, in store: Store) -> [ClusterCommand] {
-        store.services
-            .filter {
-                StopInPlace.holds($0, on: node.id) && Readiness(of: $0, in: store) > .unplaced
-            }
-            .map { $0.updating(to: $0.userSpec) }
+        store.services { StopInPlace.holds($0, on: node.id) }.compactMap {
+            StopInPlace.unmark($0, on: node, in: store)
+        }
     }
 
     /// Checks whether the node has restarted.

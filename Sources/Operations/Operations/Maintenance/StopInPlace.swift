@@ -48,4 +48,20 @@ package enum StopInPlace {
         }
         return service.updating(to: spec)
     }
+
+    /// The command that removes the marker, or `nil` while the service waits for its node.
+    static func unmark(_ service: Service, on node: Node, in store: Store) -> ClusterCommand? {
+        var spec = service.userSpec
+        if Readiness(of: service, in: store) > .unplaced { return service.updating(to: spec) }
+        // After another client's update, Swarm drops the waiting task without an error (NSN-3).
+        let isStranded = store.waitingTasks(of: service.id).contains { task in
+            let hasWaited = node.meta.updatedAt - task.meta.createdAt > .seconds(1)
+            return service.needsForcedUpdate(for: task) || hasWaited && task.status.error.isEmpty
+        }
+        guard isStranded, node.acceptsNewTasks, store.tally(of: service.id).running == 0 else {
+            return nil
+        }
+        spec.task.forceUpdate &+= 1
+        return service.updating(to: spec)
+    }
 }
