@@ -45,6 +45,8 @@ package struct RolloutResult: Sendable {
     var probe: JSONValue?
     /// Whether the whole stack was returned to its last good release.
     var isRolledBack = false
+    /// The services that such a rollback has restored.
+    var restored: Set<String> = []
     /// Lines to print after the reasons.
     var notes: [String] = []
     /// Why skep has left some services out.
@@ -131,11 +133,20 @@ package struct RolloutResult: Sendable {
 
     private func row(_ service: ServiceWatch) -> CommandReport.Row {
         let image = snapshot.store.service(service.id)?.spec.task.container.image ?? ""
-        let (word, color) = service.state.mark
+        let exists = snapshot.store.service(service.id) != nil
+        let isRestored = restored.contains(service.name) && !service.hasFailed
+        let (word, color) = (isRestored ? .rollingBack("") : service.state).mark
+        var state = CommandReport.Cell(word, color)
+        if isRestored {
+            state = .init(exists ? "rolled back" : "removed", .warning)
+        } else if service.isPaused, !service.hasFailed {
+            state = .init(canaries[service.id] == nil ? "PAUSED" : "canary", .warning)
+        }
+        let running = exists ? snapshot.store.tally(of: service.id).running : 0
         // The watch ended before the rollback, so its count is out of date.
         let up =
-            isRolledBack && service.state != .done
-            ? snapshot.store.tally(of: service.id).running : service.up
+            isRestored || isRolledBack && service.state != .done
+            ? running : service.up
         return CommandReport.Row(
             name: service.name,
             json: [
@@ -148,10 +159,7 @@ package struct RolloutResult: Sendable {
                 "Failures": .array((details[service.id] ?? []).map(\.json)),
             ],
             cells: [
-                .init(service.name),
-                service.isPaused && !service.hasFailed
-                    ? .init(canaries[service.id] == nil ? "PAUSED" : "canary", .warning)
-                    : .init(word, color),
+                .init(service.name), state,
                 .init("\(up)/\(service.desired)"), .init(ImageMessages.short(image)),
             ]
         )

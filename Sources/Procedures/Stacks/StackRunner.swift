@@ -217,6 +217,7 @@ extension RolloutResult {
     /// Adds what a complete rollback has restored.
     fileprivate mutating func add(_ rollback: RollbackSender) {
         isRolledBack = !rollback.isSuperseded
+        restored = Set(rollback.sent.keys)
         var summary = rollback.summary.map(\.english)
         let stack = rollback.scope.stack
         let untouched = snapshot.store.services(of: .stack(stack)).filter {

@@ -88,6 +88,14 @@ import Testing
         #expect(try await swarm.skep("drain", "-d", "node2").code == 64)
     }
 
+    @Test func `an atomic deployment reports what its rollback has left`() async throws {
+        #expect(try await deploy("{image: 'plain:1.0'}").code == 0)
+        let failing = "{image: 'plain:crash'}\n  added: {image: 'plain:1.0'}"
+        let rows = try await deploy(failing, "--atomic").output.split(separator: "\n")
+        let added = try #require(rows.first { $0.hasPrefix("s_added") })
+        #expect(added.split(separator: " ") == ["s_added", "removed", "0/1"])
+    }
+
     @Test func `a deployment waits for the migration that it replaces`() async throws {
         func migration(_ seconds: Int) -> String {
             "{image: alpine, command: [sleep, '\(seconds)'], deploy: {restart_policy: {condition: none}, labels: {skep.workload: one-shot}}}"
