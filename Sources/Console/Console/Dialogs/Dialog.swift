@@ -106,7 +106,7 @@ struct Dialog: Sendable {
         }
         self.field = field
         self.origin = origin
-        contents = DialogContent(merging: parts)
+        contents = DialogContent(of: parts)
         focus = .field
         if !hasField { focus = isReady && !contents.needsAcceptance ? .accept : .cancel }
     }
@@ -167,7 +167,7 @@ struct Dialog: Sendable {
             )
         }
         let neededAcceptance = contents.needsAcceptance
-        contents = DialogContent(merging: parts)
+        contents = DialogContent(of: parts)
         if case .offer(let index) = focus, index >= contents.offers.count { focus = .cancel }
         if isArmed, !buttons.contains(focus) || contents.needsAcceptance && !neededAcceptance {
             focus = .cancel
@@ -326,8 +326,14 @@ struct Dialog: Sendable {
 }
 
 extension DialogContent {
+    /// The contents of a whole dialog, whose button names the consent that any of its changes needs.
+    fileprivate init(of parts: [DialogItem]) {
+        self.init(merging: parts)
+        if needsAcceptance, rejection == nil { verb = "\(verb) anyway" }
+    }
+
     /// Merges the contents of several changes, prefixing each line with its object's name.
-    fileprivate init(merging parts: [DialogItem]) {
+    private init(merging parts: [DialogItem]) {
         guard parts.count > 1, let first = parts.first else {
             self = parts.first?.contents ?? DialogBuilder.gone("object")
             return

@@ -53,7 +53,6 @@ extension DialogBuilder {
                 "The next deployment of \(stack) reverts this, unless you edit its file."
             )
         }
-        if contents.needsAcceptance { contents.verb = "\(contents.verb) anyway" }
         return contents
     }
 

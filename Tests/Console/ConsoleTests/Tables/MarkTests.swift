@@ -91,9 +91,23 @@ struct MarkTests {
         live.run(.seconds(20))
         live.command("nodes")
         live.type("<space><space><space><space><space>r")
-        #expect(live.text.contains("Drain anyway 5 nodes"))
+        #expect(live.text.contains("Drain 5 nodes") && live.text.contains("[ Drain anyway ]"))
         #expect(live.text.contains("web: 5 tasks will stay pending"))
         #expect(live.driver.dialog?.contents.needsAcceptance == true)
+    }
+
+    @Test func `the button asks for consent if only a later row needs it`() throws {
+        var live = try LiveCluster()
+        try live.create("api", replicas: 1)
+        try live.create("db", replicas: 1) {
+            $0.task.container.mounts = [Mount(source: "data", target: "/data")]
+        }
+        live.run(.seconds(20))
+        live.command("services")
+        live.type("<space><space>s2")
+        let dialog = try #require(live.driver.dialog)
+        #expect(dialog.parts.map(\.contents.needsAcceptance) == [false, true])
+        #expect(live.text.contains("[ Scale anyway ]"))
     }
 
     @Test func `skips and reports objects that the action cannot apply to`() {
