@@ -22,7 +22,7 @@ struct DisksText {
     func lines() -> [Line] {
         var text = Description()
         let nodes = node.map { [$0] } ?? cluster.nodeOrder
-        let reported = nodes.filter { report(of: $0) != nil }
+        let reported = nodes.filter { held.nodes[$0] != nil }
         respond(reported, of: nodes, into: &text)
         text.section("Nodes")
         for line in table(of: nodes).lines { text.line(line) }
@@ -39,11 +39,6 @@ struct DisksText {
             for line in volumes.lines { text.line(line) }
         }
         return text.lines
-    }
-
-    /// A node that is down is not asked again, so its last report is outdated.
-    private func report(of id: NodeID) -> NodeDiskUsage? {
-        cluster.store.node(id)?.status.state == .ready ? held.nodes[id] : nil
     }
 
     private func respond(_ reported: [NodeID], of nodes: [NodeID], into text: inout Description) {
@@ -90,7 +85,7 @@ struct DisksText {
         )
         for (index, id) in nodes.enumerated() {
             let name = Span(cluster.nodeName(id), .accent)
-            guard let node = report(of: id) else {
+            guard let node = held.nodes[id] else {
                 table.add([name, Span(silence(of: id, at: index))])
                 continue
             }

@@ -20,6 +20,15 @@ struct StorageFeature: ConsoleFeature {
             return model.handle(pull: event)
         case .received(.run(let id, let event)) where id == model.storage.memory.prune?.operation:
             model.handle(prune: event)
+        case .changed(let differences):
+            // A node that is down or gone is not asked again, so its last report is outdated.
+            for change in differences.nodes where change.after?.status.state != .ready {
+                guard let id = change.before?.id, model.storage.memory.held.nodes[id] != nil else {
+                    continue
+                }
+                model.storage.memory.held.note(nil, of: id)
+                model.showStorageReports()
+            }
         case .sync: return model.syncNodeStorage()
         default: break
         }
@@ -110,6 +119,11 @@ extension ConsoleModel {
             storage.memory.rejections[node] = error.message.safe
             storage.memory.held.note(nil, of: node)
         }
+        showStorageReports()
+        refreshDialog()
+    }
+
+    fileprivate mutating func showStorageReports() {
         cluster?.held = storage.memory.held
         forEachTable { table in
             switch table.kind {
@@ -117,7 +131,6 @@ extension ConsoleModel {
             default: break
             }
         }
-        refreshDialog()
     }
 
     // MARK: - Pulls
