@@ -78,7 +78,10 @@ struct MaintenanceRunner: Sendable {
         }
         report(failure, of: runner.operation)
         if case .stopped(.stalled) = failure { return Outcome(.timedOut) }
-        return .failed
+        guard case .risks = failure, let stop = runner.plan.current,
+            let check = try? await MaintenanceCheck(of: stop.id, runner.plan, nodes), !check.passes
+        else { return .failed }
+        return Outcome(refusing: check.errors + check.rejected.map(\.message))
     }
 
     private func reportSteps(from old: MaintenancePlan?, to plan: MaintenancePlan) {

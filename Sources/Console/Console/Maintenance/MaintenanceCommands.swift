@@ -220,10 +220,13 @@ extension DialogBuilder {
             String.init
         )
         var stops: [(node: Node, stopped: [Service])] = []
+        // Only a resumed maintenance goes on as far as its consent allows.
+        var accepted: [RiskAcceptance]?
         if words.contains(where: ["--resume", "resume"].contains) {
             guard var plan = MaintenanceRecord(in: store)?.plan else { return }
             if words.contains("--skip-node") { plan.skipNode() }
             plan.resume(isCommandDone: words.contains("--skip-command"))
+            accepted = plan.acceptances
             stops = plan.stopsToDrain.compactMap { NodeID($0.id).flatMap(store.node) }.map {
                 ($0, plan.servicesToStop(on: $0.id, in: store))
             }
@@ -240,10 +243,16 @@ extension DialogBuilder {
         }
         for (node, stopped) in stops {
             _ = addOutages(duringMaintenanceOf: node, stopping: stopped, to: &contents)
-            for risk in Risk.abandonedData(on: node, in: store)
-            where !stopped.contains(where: { $0.name == risk.service }) {
-                contents.warn(risk.text)
+            let risks = Risk.abandonedData(on: node, in: store).filter { risk in
+                !stopped.contains { $0.name == risk.service }
             }
+            for risk in risks { contents.warn(risk.text) }
+            guard let accepted, !words.contains("--accept"),
+                risks.contains(where: { !accepted.accepts($0, on: node.displayName) })
+            else { continue }
+            contents.addLine(
+                "The maintenance stops before \(node.displayName), until you accept that risk."
+            )
         }
         if words.contains("--plain-drain"), stops.count == 1, contents.dangers.isEmpty {
             contents.action?.forecast = ForecastPlan(

@@ -18,7 +18,9 @@ extension DialogBuilder {
             verb: "Rebalance"
         )
         // If the cluster is already balanced, the rejection message below is enough.
-        if !plan.isEmpty || !plan.rejections.isEmpty { contents.addLine(plan.response) }
+        // The moves of an interrupted rebalance's services are known only after the cleanup.
+        let rejections = plan.rejections.filter { !plan.leftovers.contains($0.service) }
+        if !plan.moves.isEmpty || !rejections.isEmpty { contents.addLine(plan.response) }
         for move in plan.moves.prefix(Self.shownMoves) {
             contents.lines.append([
                 Span("  " + move.name.safe + "  ", .text),
@@ -34,8 +36,9 @@ extension DialogBuilder {
         if !plan.leftovers.isEmpty {
             let names = plan.leftovers.compactMap { store.service($0)?.name }
             contents.addLine("An interrupted rebalance is cleaned up first: \(Amount.list(names))")
+            contents.addLine("skep then plans and makes their remaining moves.")
         }
-        for rejection in plan.rejections {
+        for rejection in rejections {
             contents.warn("\(rejection.name) cannot move: \(rejection.obstacle.text)")
         }
         if plan.isEmpty {

@@ -28,7 +28,7 @@ extension SubcommandRun {
         switch exitCode {
         case .done: return [Line("✓ \(call.title): done", .ok)]
         case .changes: return [Line("✓ \(call.title): no changes were made", .ok)]
-        case .interrupted: return [Line("▲ \(call.title): stopped", .warn)]
+        case .interrupted: return [Line("▲ \(call.title): interrupted", .warn)]
         case let code?:
             return [
                 Line("✗ \(call.title): failed with exit code \(exitStatus ?? code.rawValue)", .bad)

@@ -256,8 +256,10 @@ extension KoreanTexts {
             ✓ %@: 완료
         ✓ %@: no changes were made
             ✓ %@: 아무것도 바꾸지 않았습니다
-        ▲ %@: stopped
-            ▲ %@: 중지됨
+        ▲ %@: interrupted
+            ▲ %@: 중단됨
+        The maintenance stops before %@, until you accept that risk.
+            이 위험을 수락할 때까지 유지보수가 %@ 앞에서 멈춥니다.
         ✗ %@: failed with exit code %@
             ✗ %@: 종료 코드 %@(으)로 실패
         accept it

@@ -12,6 +12,8 @@ extension KoreanTexts {
             더 있습니다. 다시 리밸런스하면 이어집니다.
         An interrupted rebalance is cleaned up first: %@
             이전 리밸런스가 남긴 것을 먼저 되돌림: %@
+        skep then plans and makes their remaining moves.
+            그다음 skep이 남은 이동을 계획하고 실행합니다.
         %@ cannot move: %@
             %@{은} 그대로 둠: %@
         skipping %@: %@
