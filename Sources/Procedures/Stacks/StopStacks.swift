@@ -6,12 +6,12 @@ import SwarmModel
 import SwarmStore
 
 /// Scales the services of stacks to 0, and remembers their counts.
-package struct StopStacks: Procedure {
+package struct StopStacks: SubcommandProcedure {
     private let names: [String]
 
     package init(_ names: [String]) { self.names = names }
 
-    package var title: String? { "stack stop " + names.joined(separator: " ") }
+    package var arguments: [String] { ["stack", "stop"] + names }
 
     package func run(in context: RunContext) async throws -> Outcome {
         let snapshot = await context.session.snapshot()
@@ -38,12 +38,12 @@ package struct StopStacks: Procedure {
 }
 
 /// Restores the replica counts of stopped stacks.
-package struct StartStacks: Procedure {
+package struct StartStacks: SubcommandProcedure {
     private let names: [String]
 
     package init(_ names: [String]) { self.names = names }
 
-    package var title: String? { "stack start " + names.joined(separator: " ") }
+    package var arguments: [String] { ["stack", "start"] + names }
 
     package func run(in context: RunContext) async throws -> Outcome {
         let snapshot = await context.session.snapshot()

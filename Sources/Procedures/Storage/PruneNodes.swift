@@ -6,7 +6,7 @@ import SwarmModel
 import SwarmStore
 
 /// Frees disk space on one node, or on all of them.
-package struct PruneNodes: Procedure {
+package struct PruneNodes: SubcommandProcedure {
     private let node: String?
     private let volumes: [String]
     package var parallel: Int?
@@ -18,6 +18,10 @@ package struct PruneNodes: Procedure {
     }
 
     package var asksFirst: Bool { !isConfirmed }
+
+    package var arguments: [String] {
+        ["prune"] + (node.map { ["--node", $0] } ?? []) + volumes.flatMap { ["--volume", $0] }
+    }
 
     package var title: String? { node.map { "prune \($0)" } ?? "prune" }
 

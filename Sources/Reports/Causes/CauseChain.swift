@@ -159,16 +159,16 @@ struct CauseChain {
         }
         guard diagnosis.tasks == .scaledToZero, service.spec.marker == nil else { return nil }
         let count = max(1, service.previousSpec?.mode.replicas ?? 1)
-        var start: QuotedCommand = "skep scale \("\(service.name)=\(count)")"
+        var start = Fix.Step.scale(service: service.name, to: count)
         if service.stoppedCount != nil, let stack = service.stack {
-            start = "skep stack start \(stack)"
+            start = .start(stack: stack)
         }
         var finding = Finding(
             .stopped,
             .note,
             .of(service),
             "scaled to 0, but a failing service uses it",
-            fixes: [Fix("start it", .run(start))]
+            fixes: [Fix("start it", start)]
         )
         finding.since = service.meta.updatedAt
         findings.append(finding)

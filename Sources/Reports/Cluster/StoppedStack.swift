@@ -37,7 +37,7 @@ extension Finding {
                 isInterrupted ? .warning : .note,
                 Subject(.stack(name), name),
                 stack.isComplete ? "stopped" : "partly stopped (\(names))",
-                fixes: [Fix("start it", .run("skep stack start \(name)"))]
+                fixes: [Fix("start it", .start(stack: name))]
             )
         }
     }

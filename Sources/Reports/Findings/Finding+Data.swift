@@ -50,7 +50,7 @@ extension Finding {
             }
         let keep = Fix(
             "keep it on \(node)",
-            .run("docker config rm \(record.config.name)"),
+            .docker("docker config rm \(record.config.name)"),
             LeftData.keeping(service, on: left.usedNodes, in: store)
         )
         let fixes =
@@ -95,7 +95,7 @@ extension Fix {
     static func repeatingRestore(of volume: String) -> Fix {
         Fix(
             "repeat the restore, because the volume is incomplete",
-            .run("skep volume restore \(volume) FILE")
+            .shell("skep volume restore \(volume) FILE")
         ).needingInput()
     }
 }

@@ -64,7 +64,7 @@ extension ClusterState {
         let service = log.container.service.flatMap { store.service($0) }
         var fixes: [Fix] = []
         if log.container.hasEnded(in: store) {
-            let prune = Fix.Step.run("skep prune --node \(store.argument(for: node))")
+            let prune = Fix.Step.prune(node: store.argument(for: node))
             fixes.append(Fix("remove the stopped container with its log", prune))
         }
         guard !log.isRotated else { return fixes }

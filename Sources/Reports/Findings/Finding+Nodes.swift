@@ -19,7 +19,7 @@ extension Finding {
     }
 
     static let interruptedRebalanceFixes = [
-        Fix("finish it", .run("skep rebalance")), Fix("cancel it", .cleanUp),
+        Fix("finish it", .rebalance), Fix("cancel it", .cleanUp),
     ]
 
     private static func aboutDrain(of node: Node, in store: Store, now: Moment) -> Finding? {

@@ -252,8 +252,8 @@ extension [Finding] {
             self[index].markAsPlanned()
         }
         let fixes = [
-            Fix("resume it", .run("skep maintenance --resume")),
-            Fix("forget it", .run("skep maintenance --forget")),
+            Fix("resume it", .resumeMaintenance),
+            Fix("forget it", .forgetMaintenance),
         ]
         append(
             Finding(

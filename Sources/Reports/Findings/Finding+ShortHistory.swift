@@ -20,7 +20,7 @@ extension Finding {
             .of(service),
             "a task was replaced recently, and may be in a crash loop",
             cause: reason,
-            fixes: [Fix("keep failed tasks", .run("docker swarm update --task-history-limit 5"))]
+            fixes: [Fix("keep failed tasks", .docker("docker swarm update --task-history-limit 5"))]
         )
     }
 }

@@ -23,7 +23,7 @@ extension Finding {
 
     private static func aboutManagers(_ cluster: ClusterState) -> Finding? {
         if cluster.isWithoutSwarm {
-            let fix = Fix("create one", .run("docker swarm init"))
+            let fix = Fix("create one", .docker("docker swarm init"))
             return Finding(.quorum, .failure, .cluster, "there is no swarm yet", fixes: [fix])
         }
         let managers = cluster.snapshot.managers

@@ -21,7 +21,7 @@ extension ClusterState {
             let replacement = Fix(
                 "replace the ingress network, which interrupts every published port, and then publish the ports again",
                 removals + [
-                    .run("docker network rm \(network.name)"),
+                    .docker("docker network rm \(network.name)"),
                     .creating(network.name, like: network, subnet: subnet),
                 ]
             )
@@ -84,7 +84,7 @@ extension Fix.Step {
         var words: [QuotedCommand] = ["docker network create -d overlay"]
         words += switches.filter(\.0).map(\.1)
         words += options("--opt", spec.driver.options) + options("--label", spec.labels)
-        return .run(.joining(words + ["--subnet \(subnet) \(name)"]))
+        return .docker(.joining(words + ["--subnet \(subnet) \(name)"]))
     }
 }
 

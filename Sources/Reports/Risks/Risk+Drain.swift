@@ -158,7 +158,7 @@ extension Risk {
             text,
             service: service.name,
             fixes: location.volumeMove(from: node.id).map {
-                [Fix("To keep the data, first run", .run($0))]
+                [Fix("To keep the data, first run", .shell($0))]
             } ?? []
         )
     }

@@ -40,7 +40,7 @@ package struct NodeWhy {
         if moves > 0 {
             answer =
                 "\(name) is ready and runs \(Amount.count(running, "task")). Swarm does not move running tasks to a node that joins or returns"
-            fixes = [Fix("move \(Amount.count(moves, "task")) to it", .run("skep rebalance"))]
+            fixes = [Fix("move \(Amount.count(moves, "task")) to it", .rebalance)]
         } else if running == 0 {
             answer =
                 "\(name) is ready and runs no tasks. A rebalance would move none to it; skep why SERVICE shows which nodes a service can use"

@@ -123,7 +123,7 @@ extension Fix {
     fileprivate static func leavingData(_ service: Service) -> Fix {
         Fix(
             "start it on another node without its data",
-            .run("skep restart \(service.name) --accept data")
+            .shell("skep restart \(service.name) --accept data")
         ).needingInput()
     }
 }

@@ -186,7 +186,7 @@ package struct TaskErrorAdvice {
         switch action {
         case .restart: .restart(service: service)
         case .registryAuth: sendLogin
-        case .pull: .run("skep pull \(image)")
+        case .pull: .pull(image: image)
         case .prune: node.isEmpty ? nil : .shell("skep prune --node \(node) --dry-run")
         case .network: .shell("skep network check")
         case .manager: .update(service: service, [.toManager], isInStack: current?.stack != nil)

@@ -66,12 +66,14 @@ enum ObjectActions {
         },
         stackCounts(
             "stop",
+            SubcommandCall.stop(stack:),
             "Stop: scale all services to 0, and remember the counts",
             hint: "stop",
             key: "x"
         ),
         stackCounts(
             "start",
+            SubcommandCall.start(stack:),
             "Start: restore the counts of a stopped stack",
             hint: "start",
             key: "s"
@@ -103,6 +105,7 @@ enum ObjectActions {
 
     private static func stackCounts(
         _ verb: String,
+        _ call: @escaping @Sendable (String) -> SubcommandCall,
         _ title: LocalizedText,
         hint: LocalizedText,
         key: Character
@@ -118,7 +121,7 @@ enum ObjectActions {
             isForOne: true
         ) { model in
             guard case .stack(let name)? = model.selection else { return [] }
-            return model.runOrWarn("stack \(verb) " + CommandArguments.quoted(name))
+            return model.confirm(call(name), origin: model.origin)
         }
     }
 

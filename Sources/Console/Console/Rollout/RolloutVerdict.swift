@@ -25,12 +25,7 @@ struct RolloutVerdict {
             .compactMap(model.shownRollouts.tracker).filter(\.service.spec.mode.isJob)
             .map { RolloutProgress(tracker: $0, now: model.clusterNow) }
         let all = (services + jobs).map { progress in
-            let service = progress.tracker.service
-            let diagnosis = cluster.diagnosis(
-                of: service,
-                rollouts: model.shownRollouts,
-                now: progress.now
-            )
+            let diagnosis = model.diagnosis(of: progress.tracker.service, in: cluster)
             return (progress, diagnosis, model.rolloutStatus(diagnosis))
         }
         let ranked = [StyleRole.bad, .warn, .progress].compactMap { role in

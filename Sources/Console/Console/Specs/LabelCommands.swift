@@ -20,9 +20,7 @@ enum LabelCommands {
             func ask(_ change: Change, _ current: [String: String]?) throws(PromptError)
                 -> [ConsoleEffect]
             {
-                var labels = current ?? [:]
-                for edit in edits { labels[edit.name] = edit.value }
-                return try model.ask(change, input: LabelText.write(labels), call: call)
+                try model.ask(change, input: LabelText.write(current ?? [:], edits), call: call)
             }
             let store = resolver.cluster.store
             if let id = subject.service {

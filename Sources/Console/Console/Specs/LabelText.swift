@@ -4,8 +4,10 @@ import Reports
 
 /// Labels as one line of text: `zone=a "note=two words"`.
 enum LabelText {
-    static func write(_ labels: [String: String]) -> String {
-        labels.withoutInternalLabels.sorted { $0.key < $1.key }.map {
+    static func write(_ labels: [String: String], _ edits: [KeyEdit] = []) -> String {
+        var labels = labels
+        for edit in edits { labels[edit.name] = edit.value }
+        return labels.withoutInternalLabels.sorted { $0.key < $1.key }.map {
             CommandArguments.quoted(entry($0.key, $0.value))
         }
         .joined(separator: " ")

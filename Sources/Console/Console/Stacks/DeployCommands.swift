@@ -37,10 +37,10 @@ enum DeployCommands {
             let name = try model.resolver().stack(call.word(1))
             if verb == "rm" { return try model.ask(.removeStack(name), call: call) }
             if verb != "export" {
-                return try model.run(
-                    subcommand: ["stack", verb, "--", name],
-                    title: verb == "stop" ? "Scale stack \(name) to 0" : "Start stack \(name)",
-                    line: call.line
+                if let reason = model.situation.stallReason { throw PromptError(reason) }
+                return model.confirm(
+                    verb == "stop" ? .stop(stack: name) : .start(stack: name),
+                    origin: (":" + call.line).safe
                 )
             }
             let options = call.arguments.dropFirst(2).suffix(1).map { "--output=\($0)" }

@@ -19,14 +19,23 @@ package struct SubcommandCall: Hashable, Sendable {
     /// Only the arguments of a typed line meet the parser.
     package private(set) var procedure: AnyProcedure?
 
-    init(_ arguments: [String], title: LocalizedText) {
+    init(_ arguments: [String], title: LocalizedText? = nil) {
+        let name = arguments.prefix { !$0.hasPrefix("-") }.prefix(3).joined(separator: " ")
         self.arguments = arguments
-        self.title = title
+        self.title = title ?? LocalizedText(named: name)
     }
 
-    init(_ procedure: some SubcommandProcedure, title: LocalizedText) {
+    init(_ procedure: some SubcommandProcedure, title: LocalizedText? = nil) {
         self.init(procedure.arguments, title: title)
         self.procedure = AnyProcedure(procedure)
+    }
+
+    static func stop(stack: String) -> Self {
+        Self(StopStacks([stack]), title: "Scale stack \(stack) to 0")
+    }
+
+    static func start(stack: String) -> Self {
+        Self(StartStacks([stack]), title: "Start stack \(stack)")
     }
 
     var commandLine: QuotedCommand { .joining(["skep"] + arguments.map { "\($0)" }) }

@@ -73,8 +73,7 @@ extension ConsoleModel {
         if own.contains(where: { $0 == "-" || $0.hasPrefix("-") && $0.hasSuffix("=-") }) {
             throw PromptError("the console has no stdin or stdout: name a file instead of -")
         }
-        let name = words.prefix { !$0.hasPrefix("-") }.prefix(3).joined(separator: " ")
-        let call = SubcommandCall(words, title: title ?? LocalizedText(named: name))
+        let call = SubcommandCall(words, title: title)
         let origin = (":" + line).safe
         if call.isChange,
             let reason = words[0] == "recover" ? situation.whyReadOnly : situation.stallReason

@@ -90,9 +90,15 @@ extension Fix {
         case resume(operation: String)
         case cancel(operation: String)
         case cleanUp
-        /// Another command that changes the cluster, and that the console has.
-        case run(QuotedCommand)
-        /// A command that the user runs in a shell, because it only reads or belongs on a node.
+        case scale(service: String, to: UInt64)
+        case start(stack: String)
+        case rebalance
+        case pull(image: String)
+        case prune(node: String)
+        case resumeMaintenance, forgetMaintenance
+        /// A change for which skep has no verb.
+        case docker(QuotedCommand)
+        /// A command that the user runs in a shell, because it only reads, belongs on a node or needs a decision.
         case shell(QuotedCommand)
         case readLogs(service: String)
         case askWhy(service: String)
@@ -149,7 +155,14 @@ extension Fix.Step {
         case .resume(let operation): "skep operations resume \(operation)"
         case .cancel(let operation): "skep operations cancel \(operation)"
         case .cleanUp: "skep cleanup"
-        case .run(let command), .shell(let command): command
+        case .scale(let service, let count): "skep scale \("\(service)=\(count)")"
+        case .start(let stack): "skep stack start \(stack)"
+        case .rebalance: "skep rebalance"
+        case .pull(let image): "skep pull \(image)"
+        case .prune(let node): "skep prune --node \(node)"
+        case .resumeMaintenance: "skep maintenance --resume"
+        case .forgetMaintenance: "skep maintenance --forget"
+        case .docker(let command), .shell(let command): command
         case .readLogs(let service): "skep logs \(service)"
         case .askWhy(let name), .explain(let name): "skep why \(name)"
         case .addNode: nil

@@ -2,6 +2,7 @@ import Basics
 import Cells
 import ClusterSession
 import Operations
+import Procedures
 import Reports
 import SwarmModel
 import SwarmStore
@@ -25,6 +26,18 @@ struct StoppedServiceTests {
         live.command("stacks")
         #expect(live.text.contains("shop 1 0/0 - stopped"))
         #expect(live.findings.map(\.severity) == [.note])
+    }
+
+    @Test mutating func `the key and the fix start the stack without a command line`() throws {
+        live.command("stacks")
+        live.driver.model.settings.aliases = [CommandAlias(name: "stack", line: "help")]
+        live.driver.type("s")
+        let fix = try #require(live.findings.first?.fixes.first)
+        let effects = try live.driver.takeEffects() + live.driver.model.run(fix)
+        let procedures = effects.compactMap { effect -> AnyProcedure? in
+            if case .runSubcommand(let call, _) = effect { call.procedure } else { nil }
+        }
+        #expect(procedures == Array(repeating: AnyProcedure(StartStacks(["shop"])), count: 2))
     }
 
     @Test mutating func `a second stop and a label change keep the count`() throws {
