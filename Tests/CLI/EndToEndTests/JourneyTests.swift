@@ -46,7 +46,7 @@ extension EndToEndTests {
             }
             #expect(error?.description.contains("line 5") == true)
             #expect(error?.description.contains("nothing of the kind") == true)
-            #expect(error?.description.contains("skep 0.6") == true)
+            #expect(error?.description.contains(#/skep \d+\.\d+/#) == true)
         }
     }
 }
