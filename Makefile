@@ -1,6 +1,6 @@
 .DEFAULT_GOAL := help
-.PHONY: help lab lab-down lab-test contract contract-fuzz simulate agreement simulate-flaws simulate-nightly deps fuzz
-.PHONY: fuzz-parsers build-tests build-all test-system test-sockets test-agreement test-real test-smoke
+.PHONY: help lab lab-down lab-test contract contract-fuzz simulate simulate-flaws simulate-nightly deps fuzz
+.PHONY: fuzz-parsers build-tests build-all test-system test-sockets test-forecasts test-real test-smoke
 .PHONY: test-nightly test-undo sequences robustness robustness-cluster random-user
 .PHONY: run demo build casts screenshot test unit lint format golden screens bench clean
 
@@ -22,14 +22,12 @@ SKEP := $(BUILT_SKEP)
 SEEDS ?= 200
 SEED ?=
 STEPS ?= 40
-# The seeds of the agreement test, which is much slower per seed than the fuzzer.
-AGREEMENT_SEEDS ?= 8
 # Options for `make robustness`. The expected failures describe this commit, so they do not apply to another SKEP.
 ENGINE ?= simulated
 SCENARIO ?=
-HISTORIES ?=
+KIND ?= rounds
 EXPECTED := $(if $(filter $(BUILT_SKEP),$(SKEP)),Tools/Agreement/Robustness/expected-failures.txt)
-ROBUSTNESS := exec .build/release/skep-simulate robustness $(SKEP) $(if $(HISTORIES),--histories) \
+ROBUSTNESS := exec .build/release/skep-simulate robustness $(SKEP) --kind $(KIND) \
     $(if $(SCENARIO),--scenario '$(SCENARIO)')
 # Sends new registry credentials to a database that skep has pinned before, which the first seeds do not.
 NEW_LOGIN := simulated 5 159; cache remove.stack after none none cancel; web deploy.unchanged after none none cancel
@@ -108,11 +106,12 @@ build-all: deps
 test: build-tests lint unit ## run lint, the in-process suites, the compatibility tests and a few journeys (no Docker)
 	@Tests/run.sh --group quick $(FEW)
 
-test-system: build-all ## test sockets, terminals, agreement, pairs of actions and robustness (needs the docker CLI)
+test-system: build-all ## test sockets, terminals, pairs of actions and robustness (needs the docker CLI)
 	@docker stack deploy --help | grep -q -- --detach || { \
 	    echo "The tests compare skep with docker CLI 26 or later: see https://docs.docker.com/engine/install/"; exit 1; }
 	Tests/run.sh --filter ^ClassroomTests --no-parallel
-	$(MAKE) -j2 test-sockets test-agreement
+	$(MAKE) -j2 test-sockets test-forecasts
+	.build/release/skep-simulate sequences --flaws
 	$(MAKE) sequences
 	$(MAKE) robustness SEEDS=1..2
 	$(MAKE) robustness SCENARIO='$(NEW_LOGIN)'
@@ -130,7 +129,7 @@ test-nightly: build-all ## run the long randomized tests, the fuzzer, triples of
 	.build/release/skep-simulate --steps $(STEPS) --seeds $(SEEDS)
 	$(MAKE) sequences LENGTH=3
 	$(MAKE) robustness SEEDS=3..30
-	$(MAKE) robustness SEEDS=1..10 HISTORIES=1
+	$(MAKE) robustness SEEDS=1..10 KIND=histories
 
 test-undo: build-all ## compare the undo of every history of up to four actions with its model
 	Tests/run.sh --filter UndoRuleTests
@@ -143,23 +142,17 @@ test-sockets:
 	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --filter ^EndToEndTests --without quick $(FEW)
 
 # The low priority lets the socket tests beside it meet their timeouts.
-test-agreement:
-	nice -n 19 $(MAKE) agreement
+test-forecasts:
+	nice -n 19 $(MAKE) robustness KIND=forecasts SEEDS=8
 
 fuzz: simulate ## alias for simulate
 
-simulate: deps ## fuzz simulated clusters, then run agreement (SEEDS=200 or 100..199, SEED=123, STEPS=40)
+simulate: deps ## fuzz the simulated Swarm (SEEDS=200 or 100..199, SEED=123, STEPS=40)
 	@$(BUILD) --product skep-simulate
 	@.build/release/skep-simulate --steps $(STEPS) \
 	    $(if $(SEED),--seed $(SEED) --trace,--seeds $(SEEDS))
-	$(if $(SEED),,$(MAKE) agreement)
 
-agreement: build ## compare dialogs, dry runs and exit codes with the outcomes (AGREEMENT_SEEDS=8, SEED=123)
-	@$(BUILD) --product skep-simulate
-	@.build/release/skep-simulate --agreement $(SKEP) \
-	    $(if $(SEED),--seed $(SEED) --trace,--seeds $(AGREEMENT_SEEDS))
-
-robustness: build ## check the guarantees under overlapping operations (SEEDS=200, SEED=17, HISTORIES=1, ENGINE=real, SKEP=path)
+robustness: build ## judge the binary from outside (KIND=rounds|histories|forecasts, SEEDS=200, SEED=17, ENGINE=real, SKEP=path)
 	@$(BUILD) --product skep-simulate
 	@$(ROBUSTNESS) --engine $(ENGINE) $(if $(EXPECTED),--expected $(EXPECTED)) $(if $(SEED),--seed $(SEED),--seeds $(SEEDS))
 
@@ -176,9 +169,10 @@ random-user: build ## press 1,000 random keys per seed in the real console, and 
 	@$(BUILD) --product skep-simulate
 	@.build/release/skep-simulate random-user $(SKEP) $(if $(SEED),--seed $(SEED),--seeds $(SEEDS))
 
-simulate-flaws: deps ## plant known bugs and print the number of seeds needed to find each
+simulate-flaws: deps ## plant known bugs and print what finds each
 	@$(BUILD) --product skep-simulate
 	@.build/release/skep-simulate --steps $(STEPS) --seeds $(SEEDS) --flaws
+	@.build/release/skep-simulate sequences --flaws
 
 simulate-nightly: ## run simulate with 10,000 seeds
 	$(MAKE) simulate SEEDS=10000

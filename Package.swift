@@ -295,7 +295,7 @@ let tools: [Target] = [
     library(
         "ClusterFuzzer",
         session + [
-            "SwarmWorld", "Agents", "Compose", "Stacks", "Operations", "MirrorKit",
+            "SwarmWorld", "Agents", "Compose", "Stacks",
         ],
         path: "Tools/ClusterFuzzer"
     ),
@@ -308,7 +308,7 @@ let tools: [Target] = [
     ),
     .executableTarget(
         name: "FuzzCommand",
-        dependencies: ["Agreement", "CLI", "ClusterFuzzer", argumentParser],
+        dependencies: ["Agreement", "CLI", "ClusterFuzzer", "MirrorKit", argumentParser],
         path: "Tools/FuzzCommand",
         exclude: ["Sequences/expected-failures.txt"],
         swiftSettings: house

@@ -9,7 +9,6 @@ struct AgreementRun {
 
     /// Prints the agreement rates and each failure, and returns whether the test passed.
     func run(_ seeds: ClosedRange<UInt64>) -> Bool {
-        let binary = URL(filePath: binary).path
         var hasPassed = true
         for kind in [TestCluster.Kind.inProcess, .served] {
             // A scenario waits about half of its time.
@@ -23,7 +22,7 @@ struct AgreementRun {
                 guard !report.failures.isEmpty else { continue }
                 hasPassed = false
                 for failure in report.failures { print("FAILED \(kind.rawValue): \(failure)") }
-                print("  To reproduce it, run: make agreement SEED=\(seed)")
+                print("  To reproduce it, run: make robustness KIND=forecasts SEED=\(seed)")
             }
             print("Agreement, \(kind.rawValue): \(total.summary)")
         }

@@ -8,7 +8,6 @@ struct CrashSearch {
     let flaw: String?
     let isStormy: Bool
     let isShrinking: Bool
-    let only: ScenarioFamily?
 
     /// Runs the scenarios of all seeds, and continues with the next seed after a trap.
     ///
@@ -20,7 +19,6 @@ struct CrashSearch {
             var arguments = ["--worker", "--steps", "\(steps)"]
             arguments += ["--seeds", "\(range.lowerBound)..\(range.upperBound)"]
             if let machines { arguments += ["--nodes", "\(machines)"] }
-            if let only { arguments += ["--only", only.rawValue] }
             if isStormy { arguments.append("--storms") }
             if !isShrinking { arguments.append("--no-shrink") }
             let end = try Self.run(arguments, flaw)
@@ -31,7 +29,7 @@ struct CrashSearch {
             }
             print("seed \(seed): the program trapped")
             if isShrinking {
-                try show((only ?? .swarm).scenario(seed: seed, steps: steps, isStormy: isStormy))
+                try show(Scenario(seed: seed, steps: steps, isStormy: isStormy))
             }
             rest = seed < range.upperBound ? seed + 1...range.upperBound : nil
         }

@@ -21,10 +21,7 @@ struct FlawTable {
 
     private func row(for flaw: Flaw) -> String {
         for seed in seeds {
-            let reported =
-                Flaw.ofOperations.contains(flaw)
-                ? ScenarioRun(operationsSeed: seed, steps: steps, flaw: flaw)
-                : ScenarioRun(seed: seed, steps: steps, flaw: flaw)
+            let reported = ScenarioRun(seed: seed, steps: steps, flaw: flaw)
             guard let violation = reported.violation else { continue }
             let count = seed - seeds.lowerBound + 1
             return "| `\(flaw.rawValue)` | `\(violation.rule.rawValue)` | \(count) |"

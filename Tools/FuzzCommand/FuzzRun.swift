@@ -1,4 +1,3 @@
-import ArgumentParser
 import Basics
 import ClusterFuzzer
 import Foundation
@@ -10,7 +9,6 @@ struct FuzzRun {
     let flaw: Flaw?
     let isStormy: Bool
     let isShrinking: Bool
-    let only: ScenarioFamily?
 
     /// Runs the scenarios of all seeds, or only those with `machines` machines if it is set.
     ///
@@ -24,10 +22,10 @@ struct FuzzRun {
         for seed in seeds {
             if let machines, Scenario(seed: seed, steps: 0).nodes.count != machines { continue }
             TrapReport.begin(seed)
-            for reported in runs(of: seed) {
-                virtual += reported.virtualTime / .seconds(1)
-                instants += reported.instants
-                guard let violation = reported.violation else { continue }
+            let reported = ScenarioRun(seed: seed, steps: steps, flaw: flaw, isStormy: isStormy)
+            virtual += reported.virtualTime / .seconds(1)
+            instants += reported.instants
+            if let violation = reported.violation {
                 failing.append(seed)
                 print("seed \(seed): \(violation.line)")
                 if isShrinking { try show(reported.scenario, violation) }
@@ -48,15 +46,6 @@ struct FuzzRun {
             print("failing seeds: " + failing.map { "\($0)" }.joined(separator: " "))
         }
         return failing.isEmpty
-    }
-
-    private func runs(of seed: UInt64) -> [ScenarioRun] {
-        (only.map { [$0] } ?? ScenarioFamily.allCases).map {
-            switch $0 {
-            case .swarm: ScenarioRun(seed: seed, steps: steps, flaw: flaw, isStormy: isStormy)
-            case .operations: ScenarioRun(operationsSeed: seed, steps: steps, flaw: flaw)
-            }
-        }
     }
 
     /// Runs one scenario.
@@ -86,20 +75,6 @@ struct FuzzRun {
         print("minimized scenario with the same violation (replay it with --script FILE):")
         print(try ScriptFile.text(of: short))
         if let again = ScenarioRun(short, flaw: flaw).violation { print(again.line) }
-    }
-}
-
-/// The kinds of scenario: Swarm requests and faults only, or with skep's own operations.
-///
-/// Each seed generates one of each.
-enum ScenarioFamily: String, CaseIterable, ExpressibleByArgument {
-    case swarm, operations
-
-    func scenario(seed: UInt64, steps: Int, isStormy: Bool) -> Scenario {
-        switch self {
-        case .swarm: Scenario(seed: seed, steps: steps, isStormy: isStormy)
-        case .operations: Scenario(operationsSeed: seed, steps: steps)
-        }
     }
 }
 

@@ -6,18 +6,19 @@ import Foundation
 struct RobustnessCommand: ParsableCommand {
     static let configuration = CommandConfiguration(
         commandName: "robustness",
-        abstract: "Run overlapping operations with a skep binary, and check its guarantees."
+        abstract: "Run a skep binary's commands and keys, and judge them from outside."
     )
 
     enum Engine: String, ExpressibleByArgument, CaseIterable { case simulated, real }
+    enum Kind: String, ExpressibleByArgument, CaseIterable { case rounds, histories, forecasts }
 
     @Argument(help: "Path of the skep binary to test.")
     var binary: String
     @OptionGroup var selection: SeedOptions
     @Option(help: "Run the scenarios against `skep serve` or in the lab.")
     var engine = Engine.simulated
-    @Flag(help: "Generate long histories without any clean-up, instead of rounds.")
-    var histories = false
+    @Option(help: "The kind of scenario to generate.")
+    var kind = Kind.rounds
 
     @Option(help: "Run this scenario with its trace, instead of a seed.")
     var scenario: String?
@@ -32,6 +33,7 @@ struct RobustnessCommand: ParsableCommand {
         guard FileManager.default.isExecutableFile(atPath: binary) else {
             throw ValidationError("\(binary) is not a program. Pass the path of a skep binary.")
         }
+        if kind == .forecasts { return try compareForecasts() }
         RunInterruption.handleSignals()
         let chosen = try scenario.map(RobustnessScenario.init)
         if cluster { return try keepCluster(of: chosen ?? RobustnessScenario("simulated 5 1")) }
@@ -40,7 +42,7 @@ struct RobustnessCommand: ParsableCommand {
             binary: path,
             expected: try ExpectedFailure.list(in: text ?? ""),
             isReal: chosen?.isReal ?? (engine == .real),
-            isHistory: histories,
+            isHistory: kind == .histories,
             isShrinking: !selection.noShrink
         )
         let hasPassed =
@@ -51,6 +53,14 @@ struct RobustnessCommand: ParsableCommand {
             }
         if RunInterruption.isRequested { throw ExitCode(130) }
         if !hasPassed { throw ExitCode(1) }
+    }
+
+    private func compareForecasts() throws {
+        guard engine == .simulated else {
+            throw ValidationError("make lab-test compares the forecasts on real engines")
+        }
+        let run = AgreementRun(binary: path, isTracing: selection.seed != nil)
+        if !run.run(try selection.seed.map { $0...$0 } ?? selection.range()) { throw ExitCode(1) }
     }
 
     private func keepCluster(of scenario: RobustnessScenario) throws {

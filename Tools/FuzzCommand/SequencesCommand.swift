@@ -1,3 +1,4 @@
+import Agreement
 import ArgumentParser
 import Foundation
 
@@ -24,19 +25,25 @@ struct SequencesCommand: ParsableCommand {
     @Option(help: "File with the expected failures. (default: none)")
     var expected: String?
 
+    @OptionGroup var planted: FlawOptions
+
     func run() throws {
         let text = try expected.map { try String(contentsOfFile: $0, encoding: .utf8) }
         let run = SequenceRun(
             length: length,
+            flaw: try planted.chosen(),
             expected: try SequenceRun.expectedFailures(in: text ?? "")
         )
         let single = try sequence.map(ActionSequence.init)
         let beginnings = try beginnings()
+        MaintenanceFile.prepare()
         // The other subcommands block their threads, so the program itself is synchronous.
         Task {
             do {
                 let hasPassed =
-                    if let single { try await run.trace(single) } else {
+                    if planted.flaws { try await run.findFlaws() } else if let single {
+                        try await run.trace(single)
+                    } else {
                         try await run.run(beginnings)
                     }
                 Self.exit(withError: hasPassed ? nil : ExitCode(1))
@@ -50,8 +57,8 @@ struct SequencesCommand: ParsableCommand {
     private func beginnings() throws -> [ActionSequence] {
         if let chosen = try? ActionSequence(slice), !chosen.actions.isEmpty { return [chosen] }
         let all = SequenceStack.allCases.flatMap { stack in
-            [false, true].flatMap { hasPast in
-                stack.actions.map { ActionSequence(stack: stack, hasPast: hasPast, actions: [$0]) }
+            ActionSequence.Start.allCases.flatMap { start in
+                stack.actions.map { ActionSequence(stack: stack, start: start, actions: [$0]) }
             }
         }
         let chosen = all.filter { $0.description.hasPrefix(slice) }

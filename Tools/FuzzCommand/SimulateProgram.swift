@@ -17,8 +17,6 @@ struct SimulateProgram: ParsableCommand {
     var steps = 40
     @Option(help: "Run only scenarios that start with this number of nodes.")
     var nodes: Int?
-    @Option(help: "Run only the scenarios of Swarm itself, or only those of skep's operations.")
-    var only: ScenarioFamily?
 
     @Option(help: "Run a scenario from a file instead of a seed.")
     var script: String?
@@ -26,75 +24,37 @@ struct SimulateProgram: ParsableCommand {
     var trace = false
     @Flag(help: "Generate storm scenarios, in which machines and links fail constantly.")
     var storms = false
-    @Option(help: "Plant the named bug to check that the fuzzer finds it.")
-    var flaw: String?
-    @Flag(
-        help: """
-            Plant each known bug, or the one in --flaw, and print the number of seeds needed to \
-            find it.
-            """
-    )
-    var flaws = false
-    @Option(
-        help: ArgumentHelp(
-            "Compare this skep binary's dialogs, dry runs and exit codes with the actual outcomes.",
-            valueName: "path"
-        )
-    )
-    var agreement: String?
+    @OptionGroup var planted: FlawOptions
 
     @Flag(help: ArgumentHelp("Run as the child of a supervising process.", visibility: .hidden))
     var worker = false
 
     func run() throws {
-        if let agreement {
-            let run = AgreementRun(binary: agreement, isTracing: trace)
-            if !run.run(try selection.seed.map { $0...$0 } ?? selection.range()) {
-                throw ExitCode(1)
-            }
-            return
-        }
         TrapReport.install()
-        let planted = try flaw.map { name in
-            guard let flaw = Flaw(rawValue: name) else {
-                throw ValidationError(
-                    """
-                    unknown bug; valid values: \
-                    \(Flaw.allCases.map(\.rawValue).joined(separator: ", "))
-                    """
-                )
-            }
-            return flaw
-        }
-        if flaws {
-            return try FlawTable(steps: steps, seeds: try selection.range(), only: planted).print()
+        let flaw: Flaw? = try planted.chosen()
+        if planted.flaws {
+            return try FlawTable(steps: steps, seeds: try selection.range(), only: flaw).print()
         }
         let hunt = FuzzRun(
             steps: steps,
-            flaw: planted,
+            flaw: flaw,
             isStormy: storms,
-            isShrinking: !selection.noShrink,
-            only: only
+            isShrinking: !selection.noShrink
         )
         let isClean: Bool
         let trap = CrashSearch(
             steps: steps,
             machines: nodes,
-            flaw: flaw,
+            flaw: flaw?.rawValue,
             isStormy: storms,
-            isShrinking: !selection.noShrink,
-            only: only
+            isShrinking: !selection.noShrink
         )
         if let script {
             let scenario = try ScriptFile.read(script)
             isClean = try hunt.run(scenario, isTracing: trace)
         } else if let seed = selection.seed {
-            isClean = try (only.map { [$0] } ?? ScenarioFamily.allCases).allSatisfy {
-                try hunt.run(
-                    $0.scenario(seed: seed, steps: steps, isStormy: storms),
-                    isTracing: trace
-                )
-            }
+            let scenario = Scenario(seed: seed, steps: steps, isStormy: storms)
+            isClean = try hunt.run(scenario, isTracing: trace)
         } else if worker {
             isClean = try hunt.run(try selection.range(), machines: nodes)
         } else {

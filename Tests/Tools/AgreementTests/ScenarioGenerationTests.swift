@@ -7,7 +7,7 @@ struct ScenarioGenerationTests {
         let scenarios = (1...20).map {
             RobustnessScenario(seed: $0, isReal: false, isHistory: true)
         }
-        #expect(Set(scenarios.flatMap(\.history)) == Set(HistoryAction.allCases))
+        #expect(Set(scenarios.flatMap(\.history)) == Set(UserAction.ofHistories))
         for scenario in scenarios {
             #expect(try RobustnessScenario("\(scenario)").history == scenario.history)
         }

@@ -14,11 +14,6 @@ import Testing
         #expect(reported.instants > 20)
     }
 
-    @Test(arguments: 1...4 as ClosedRange<UInt64>)
-    func `operations keep their invariants`(seed: UInt64) {
-        #expect(ScenarioRun(operationsSeed: seed, steps: 30).violation?.line == nil)
-    }
-
     @Test func `equal seeds give the same scenario and different seeds do not`() {
         var worlds: [[UInt8]?] = []
         for seed in [3, 3, 4] as [UInt64] {
@@ -39,7 +34,6 @@ import Testing
     }
 
     @Suite(.optIn(.long)) struct Long {
-        /// `make simulate-flaws` also injects the bugs of operations, which need more seeds.
         @Test(arguments: [
             (Flaw.ignoresConstraints, Invariant.placementFits), (.reapsLiveTasks, .liveTaskKept),
             (.noRestartDelay, .restartDelay), (.lowersDesiredState, .statesOnlyGrow),

@@ -62,7 +62,7 @@ final class RoundPlayer {
         }
 
         judge.conditions.isUndisturbed = false
-        let repair = try disturb(round.disturbance, spareIsInUse: round.first.operation == "move")
+        let repair = try disturb(round.disturbance, spareIsInUse: round.first.operation == .move)
         let second = try playSecond(of: round, whileRunning: isRunning ? first : nil)
         if round.disturbance == .lostQuorum { return try judge.check(loseQuorum) }
         for command in repair { try runner.perform(command) }
@@ -86,7 +86,7 @@ final class RoundPlayer {
             }
             return nil
         }
-        aim(keepingNode: round.first.operation != "move")
+        aim(keepingNode: round.first.operation != .move)
         let step = action.step(&setting)
         if let pair = round.pair { pairs.insert(pair) }
         guard let first else { return try runner.run(step) }
@@ -149,14 +149,14 @@ final class RoundPlayer {
         setting.isKilled = round.overlap == .kill
         setting.hasCronRun = round.disturbance == .cronRun
         updateFile()
-        if round.second?.operation == "restore" {
+        if round.second?.operation == .restore {
             try runner.perform(Disturbance.backupStep.command)
         }
         if round.disturbance == .cronRun, let step = round.disturbance.command(in: setting) {
             try runner.run(step)
         }
         aim(keepingNode: false)
-        if [round.first.operation, round.second?.operation].contains("volume-restore") {
+        if [round.first.operation, round.second?.operation].contains(.volumeRestore) {
             judge.conditions.restoresVolume = true
             testbed.ignoreLaterWrites(to: round.subject)
             try runner.run(setting.backUpVolume())

@@ -1,5 +1,6 @@
 import Foundation
 import ProgramKit
+import TerminalKit
 
 /// Runs shell steps on one cluster while the judge watches, and records them as a script.
 final class StepRunner {
@@ -15,6 +16,8 @@ final class StepRunner {
     var isWatching = true
     /// The warnings of the second step of a race, whose preview must run before the first step starts.
     var racerWarnings: [TypedWarning] = []
+    /// The console in which a user has pressed a key, whose frames must be read.
+    var console: TerminalSession?
     private let screen: ScreenJudge
     private var processes: [RunningStep] = []
     private var suspended: RunningStep?
@@ -181,11 +184,18 @@ final class StepRunner {
     }
 
     private func note(_ running: RunningStep, _ code: Int32) {
-        trace += running.output.split(separator: "\n").map { "    \($0)" }
+        note(output: running.output.split(separator: "\n").map(String.init))
         if code != 0 { trace.append("    exit code \(code)") }
     }
 
+    func note(output lines: [String]) { trace += lines.map { "    \($0)" } }
+
     // MARK: - Waiting
+
+    private func keepUp() {
+        screen.keepUp()
+        while console?.look(within: .zero) == true {}
+    }
 
     /// Lets the judge observe the cluster until the condition holds.
     ///
@@ -199,7 +209,7 @@ final class StepRunner {
             if RunInterruption.isRequested { throw CancellationError() }
             guard .now < deadline else { return false }
             Thread.sleep(forTimeInterval: 0.025)
-            screen.keepUp()
+            keepUp()
             checks += 1
             if isWatching, checks.isMultiple(of: checksPerObservation) { try judge.observe() }
         }
@@ -218,7 +228,7 @@ final class StepRunner {
                 try judge.observe() ? judge.cluster.steadyState : nil
             }
             if isSettled { return }
-            screen.keepUp()
+            keepUp()
             Thread.sleep(forTimeInterval: isReal ? 0.5 : 0.21)
         }
     }

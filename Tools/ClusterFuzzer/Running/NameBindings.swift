@@ -167,9 +167,6 @@ extension ServicePlan {
     /// Returns the spec with names resolved to IDs, or `nil` if a named object does not exist.
     func spec(in store: Store) -> ServiceSpec? {
         var spec = self.spec
-        if let node = avoidedNode.flatMap({ NameBindings.node($0, in: store) }) {
-            spec.task.placement.constraints.append("node.id != \(node.id)")
-        }
         for name in networks {
             guard let network = store.network(named: name) else { return nil }
             spec.task.networks.append(NetworkAttachmentSpec(target: network.id))

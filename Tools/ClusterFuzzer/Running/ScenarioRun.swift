@@ -23,15 +23,6 @@ package struct ScenarioRun: Sendable {
         )
     }
 
-    /// Runs skep's operations between faults and other clients' updates.
-    package init(operationsSeed seed: UInt64, steps: Int, flaw: Flaw? = nil) {
-        self.init(
-            Scenario(operationsSeed: seed, steps: steps),
-            flaw: flaw,
-            isRepeated: seed.isMultiple(of: Self.repeatInterval)
-        )
-    }
-
     /// Runs a scenario.
     ///
     /// If `isRepeated` is true, it runs again with a `World` that is saved and restored halfway.

@@ -23,7 +23,6 @@ package struct Simulator {
     package private(set) var instants = 0
     let isTracing: Bool
     let flaw: Flaw?
-    let hasOperations: Bool
     private var cast = NameBindings()
     private var watches: Watches
     private var outstanding: [RequestNumber: SentRequest] = [:]
@@ -32,17 +31,10 @@ package struct Simulator {
     var stepCount = 0
     private var readCount = 0
     var violation: Violation?
-    var user = SimulatedOperator()
-    var operationWatch = OperationWatch()
-    var nextOperationStep: Moment?
-    /// For each pending request, the ID of the operation of ``user`` that is waiting for the
-    /// response.
-    private var jobs: [RequestNumber: Int] = [:]
 
     package init(_ scenario: Scenario, flaw: Flaw? = nil, isTracing: Bool = false) {
         self.scenario = scenario
         self.isTracing = isTracing
-        hasOperations = scenario.hasOperations
         world = World(
             seed: scenario.seed,
             catalog: SimulatedImages.catalog,
@@ -51,7 +43,6 @@ package struct Simulator {
         )
         self.flaw = flaw
         watches = Watches()
-        user.flaw = flaw
     }
 
     /// Runs the whole scenario, heals the cluster and waits for it to converge.
@@ -73,7 +64,7 @@ package struct Simulator {
             } else {
                 if isTracing { record("step \(stepCount): \(step.action)") }
                 let via = step.via.flatMap { NameBindings.node($0, in: world.store)?.id }
-                if !takeOperationStep(step.action), !takeStep(step.action, via: via), isTracing {
+                if !takeStep(step.action, via: via), isTracing {
                     record("step \(stepCount) names an object that does not exist")
                 }
             }
@@ -94,16 +85,9 @@ package struct Simulator {
         return true
     }
 
-    mutating func take(
-        _ command: ClusterCommand,
-        _ purpose: OperationWatch.Purpose = .client,
-        job: Int? = nil,
-        via node: NodeID? = nil
-    ) {
+    mutating func take(_ command: ClusterCommand, via node: NodeID? = nil) {
         guard violation == nil else { return }
         requestCount += 1
-        jobs[requestCount] = job
-        operationWatch.note(command, purpose, in: world.store, now: world.now)
         let request = SentRequest(id: requestCount, command: command)
         outstanding[request.id] = request
         let executed = flaw?.misread(command, in: world.store) ?? command
@@ -132,14 +116,6 @@ package struct Simulator {
     /// Advances simulated time, and checks the invariants after each timer.
     mutating func pass(_ time: Duration) {
         let end = world.now + time
-        while violation == nil, let step = nextOperationStep, step <= end {
-            advance(to: max(step, world.now))
-            stepOperations()
-        }
-        advance(to: end)
-    }
-
-    private mutating func advance(to end: Moment) {
         while violation == nil, let next = world.nextDeadline, next <= end {
             instant(.timePassed, at: max(next, world.now), request: nil)
         }
@@ -173,11 +149,10 @@ package struct Simulator {
         let read = request == nil && sight.responses.isEmpty ? nil : readFromSomeManager()
         let unanswered = Array(outstanding.values) + uncertain
         watches.check(sight, outstanding: unanswered, read: read, &findings)
-        if hasOperations { operationWatch.check(sight, &findings) }
         if request == nil, let next = world.nextDeadline {
             findings.expect(next > world.now, .timeGoesOn, "the next deadline is not in the future")
         }
-        if !hasOperations, instants.isMultiple(of: Self.auditInterval) { audit(&findings) }
+        if instants.isMultiple(of: Self.auditInterval) { audit(&findings) }
         keep(findings)
     }
 
@@ -197,9 +172,6 @@ package struct Simulator {
         guard case .response(let id, let result) = effect,
             let request = outstanding.removeValue(forKey: id)
         else { return nil }
-        if let job = jobs.removeValue(forKey: id) {
-            user.receive(result, of: request.command, job: job, now: world.now)
-        }
         // A request that failed after a delay may still have been committed.
         if case .failure = result, request.id != sent?.id { uncertain.append(request) }
         return Answered(request: request, result: result)
@@ -227,7 +199,6 @@ package struct Simulator {
             take(.fault(.skewClock(node.id, permille: 0, offset: .zero)))
         }
         for node in world.store.nodes where violation == nil { take(.fault(.powerOn(node.id))) }
-        finishOperations()
         var waited = Duration.zero
         while violation == nil {
             pass(Self.healingStep)

@@ -18,10 +18,6 @@ package struct Scenario: Hashable, Codable, Sendable {
         self.nodes = nodes
         self.steps = steps
     }
-
-    var hasOperations: Bool {
-        steps.contains { if case .operate = $0.action { true } else { false } }
-    }
 }
 
 /// The description of a simulated machine that joins the swarm in a scenario.
@@ -63,8 +59,6 @@ package struct ServicePlan: Hashable, Codable, Sendable {
     package var networks: [String] = []
     package var secrets: [String] = []
     package var configs: [String] = []
-    /// A node that the user's own `node.id !=` constraint excludes.
-    package var avoidedNode: String?
 
     package init(spec: ServiceSpec) { self.spec = spec }
 }
@@ -84,7 +78,7 @@ package struct ScenarioStep: Hashable, Codable, Sendable {
     }
 }
 
-/// A client request, skep operation or injected fault in a scenario.
+/// A client request or injected fault in a scenario.
 package enum ScenarioAction: Hashable, Codable, Sendable {
     case createService(ServicePlan)
     case updateService(ServicePlan)
@@ -97,11 +91,6 @@ package enum ScenarioAction: Hashable, Codable, Sendable {
     case deploy(stack: String, text: String)
     case rollBack(service: String)
     case removeService(String)
-    /// Another client reads the spec, changes it and sends it back.
-    case edit(service: String, SpecChange)
-    /// An update with `--with-registry-auth` and a new token.
-    case rotateRegistryAuth(service: String)
-    case operate(OperatorAction)
 
     case setAvailability(node: String, NodeAvailability)
     case setRole(node: String, NodeRole)

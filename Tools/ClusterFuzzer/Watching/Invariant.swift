@@ -37,21 +37,6 @@ package enum Invariant: String, Hashable, CaseIterable, Sendable {
     case oneLeaderPerTerm = "one-leader-per-term"
     case managersAgree = "managers-agree"
     case timeGoesOn = "time-goes-on"
-    // Checked while skep's own operations run.
-    case rollbackGoesBack = "rollback-goes-back"
-    case userSpecIsKept = "user-spec-is-kept"
-    case noMarkerIsLeft = "no-marker-is-left"
-    case dataHasOneWriter = "data-has-one-writer"
-    case dataStaysWithService = "data-stays-with-service"
-    case operationsKeepReplicas = "operations-keep-replicas"
-    case maintenanceKeepsQuorum = "maintenance-keeps-quorum"
-    case canaryKeepsItsShare = "canary-keeps-its-share"
-    case wavesAreOrdered = "waves-are-ordered"
-    case undoRestoresStack = "undo-restores-stack"
-    case movedVolumeIsComplete = "moved-volume-is-complete"
-    case restoreOnlyAdds = "restore-only-adds"
-    case restoreMatchesBackup = "restore-matches-backup"
-
     // Checked periodically and at the end.
     case indexesAgree = "indexes-agree"
     case mirrorsAgree = "mirrors-agree"

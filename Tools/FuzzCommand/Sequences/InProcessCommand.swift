@@ -8,6 +8,7 @@ import POSIX
 import Reports
 import SwarmModel
 import SwarmStore
+import Sending
 import Synchronization
 
 @testable import Agreement
@@ -30,30 +31,40 @@ final class InProcessCommand: Sendable {
     private static let step = Duration.seconds(1)
 
     private let session: SequenceSession
+    private let pressesKeys: Bool
     private let start: SequenceSwarm
     private let result = Mutex(Result())
     private let checkedWrites = Mutex(0)
-    /// The swarm at the moment when the command was killed.
-    private let remains = Mutex<SequenceSwarm?>(nil)
 
-    private init(_ session: SequenceSession) {
+    private init(_ session: SequenceSession, pressesKeys: Bool) {
         self.session = session
+        self.pressesKeys = pressesKeys
         start = session.swarm
     }
 
-    /// Runs `skep ARGUMENTS`, or `:rotate SECRET FILE`.
-    static func run(_ words: [String], on swarm: inout SequenceSwarm, engines: HostSession) async
-        -> Result
-    {
-        let run = InProcessCommand(SequenceSession(swarm, engines: engines))
-        let task = Task { await StepPause.$wait.withValue(run.pause) { await run.perform(words) } }
+    /// Runs `skep ARGUMENTS` or `:rotate SECRET FILE`, or presses the step's keys.
+    static func run(_ step: SequenceStep, in session: SequenceSession) async throws -> Result {
+        let run = InProcessCommand(session, pressesKeys: step.keys != nil)
+        let task = Task {
+            try await StepPause.$wait.withValue(run.pause) {
+                if let keys = step.keys { return try await run.press(keys) }
+                return await run.perform(step.words)
+            }
+        }
         let clock = Task { await run.keepClockRunning(for: task) }
-        let code = await task.value
-        clock.cancel()
-        swarm = run.remains.withLock { $0 } ?? run.session.swarm
+        defer { clock.cancel() }
+        let code = try await task.value
         var result = run.result.withLock { $0 }
         result.code = code
         return result
+    }
+
+    /// Returns 0 if the keys have changed something, or did not need to.
+    private func press(_ keys: ActionKeys) async throws -> Int32 {
+        var console = InProcessConsole(session)
+        try await console.press(keys)
+        result.withLock { $0.output = console.output }
+        return session.swarm.writeCount != start.writeCount || console.hasNothingToDo ? 0 : 1
     }
 
     private func perform(_ words: [String]) async -> Int32 {
@@ -87,31 +98,26 @@ final class InProcessCommand: Sendable {
 
     /// A copy takes no cluster time, so that the result does not depend on the speed of this machine.
     @Sendable private func pause(_ time: Duration, hasEffects: Bool) async {
-        if hasEffects {
+        // A console only observes the change of a dialog, after its recorder has seen the writes.
+        if hasEffects || pressesKeys && HistoryRecorder.current == nil {
             return await Task { try? await Task.sleep(for: .milliseconds(1)) }.value ?? ()
         }
         await Task.yield()
         lookForOwnProblem()
         session.advance(by: Self.step)
-        if isOverdue { withUnsafeCurrentTask { $0?.cancel() } }
-        if session.now - start.now >= Self.timeLimit * 2 { kill() }
+        if isOverdue || session.isKilled { withUnsafeCurrentTask { $0?.cancel() } }
+        if session.now - start.now >= Self.timeLimit * 2 { session.kill() }
     }
 
     private var isOverdue: Bool { session.now - start.now >= Self.timeLimit }
 
-    /// A task cannot be killed, but it ends once its services are gone.
-    private func kill() {
-        remains.withLock { $0 = $0 ?? session.swarm }
-        session.removeServices()
-    }
-
     /// A command can also poll the cluster outside of an operation, which takes real time.
-    private func keepClockRunning(for command: Task<Int32, Never>) async {
+    private func keepClockRunning(for command: Task<Int32, any Error>) async {
         var last = session.now
         while (try? await Task.sleep(for: .seconds(2))) != nil {
             if session.now == last { session.advance(by: Self.step * 2) }
             last = session.now
-            if isOverdue { command.cancel() }
+            if isOverdue && !pressesKeys || session.isKilled { command.cancel() }
         }
     }
 

@@ -10,7 +10,7 @@ import UndoKit
 extension SequencePlayer {
     /// Compares the exit code with the state at the moment of the exit (G4).
     func checkExit(
-        of action: SequenceAction,
+        of action: UserAction,
         _ step: SequenceStep,
         _ result: InProcessCommand.Result,
         since before: SequenceSwarm
@@ -48,8 +48,9 @@ extension SequencePlayer {
         let isRoutine =
             action.mustSucceed(on: stack) && before.isHealthy() && hasAllNodes && hasTarget
         // A failure is also false if the command has done its work.
+        let crashes = action.crashes || action == .resume && before.main?.tag == "crash"
         let isReached =
-            swarm.writeCount != before.writeCount && !action.crashes && swarm.isHealthy()
+            swarm.writeCount != before.writeCount && !crashes && swarm.isHealthy()
             && step.waits
             && swarm.services.allSatisfy { !$0.isRolledBackBySwarm }
         guard isRoutine || isReached else { return }
@@ -76,8 +77,11 @@ extension SequencePlayer {
         guard swarm.writeCount != before.writeCount else { return }
         let earlier = ChangeHistory(in: before.store).entries.count
         let results = ChangeHistory(in: swarm.store).entries.dropFirst(earlier).map(\.result)
+        // The console's supervision of an earlier release belongs to that release's entry.
+        if step.keys != nil, results.isEmpty, before.main?.spec.marker != nil { return }
         let isSuccess = results == [.done] || results == [.sent]
-        if results.count == 1, isSuccess == (result.code == 0) { return }
+        // A key has no exit code.
+        if results.count == 1, step.keys != nil || isSuccess == (result.code == 0) { return }
         throw violation(
             .falseSuccess,
             by: step.name,
@@ -100,7 +104,7 @@ extension SequencePlayer {
 
     /// Compares an undo with the releases that the test has seen working (G2).
     mutating func checkUndo(
-        _ action: SequenceAction,
+        _ action: UserAction,
         _ result: InProcessCommand.Result,
         since before: SequenceSwarm
     ) throws {
@@ -123,15 +127,40 @@ extension SequencePlayer {
         }
         if case .tooFar(let name, let skipped) = fault, before.failing.contains(name),
             !before.remembers(skipped, of: name),
-            sequence.actions.contains(.dockerRelease)
+            sequence.actions.contains(.dockerUpdate)
         {
             return CheckTally.excuse(.rollbackTooFar, "Swarm has forgotten docker's release")
         }
         throw violation(fault.check, by: action.rawValue, fault.detail(from: old, to: new))
     }
 
+    /// Checks that the service has the settings that no action asks to change, unless a marker holds them (G6).
+    func checkSettings(by culprit: String) throws {
+        guard let spec = swarm.main?.spec, let original, spec.marker == nil else { return }
+        CheckTally.count(.leftoverChange)
+        // A move replaces the constraint that selects a database's node.
+        let lacksConstraint =
+            !stack.hasData && spec.task.placement.constraints != original.task.placement.constraints
+        let changes = [
+            "update config": spec.update != original.update,
+            "rollback config": spec.rollback != original.rollback,
+            "restart policy": spec.task.restart != original.task.restart,
+            "placement": lacksConstraint,
+        ]
+        guard let name = changes.filter(\.value).keys.min() else { return }
+        throw violation(.leftoverChange, by: culprit, "the \(name) is no longer the user's")
+    }
+
+    /// Checks that skep has not left Swarm to roll back to a release that crashes (G2).
+    func checkRollbackBySwarm() throws {
+        guard let cause, swarm.hasRestoredCrash, !swarm.hasLabeled,
+            !sequence.actions.contains(where: \.isDocker)
+        else { return }
+        throw violation(.rollbackToBadRelease, by: cause.name, "Swarm rolled back to the crash")
+    }
+
     /// Checks that an action does not stop half a stack (G6), change a release (G9) or spread one (G3).
-    mutating func checkSideEffects(by action: SequenceAction, since before: SequenceSwarm) throws {
+    mutating func checkSideEffects(by action: UserAction, since before: SequenceSwarm) throws {
         if action == .stop {
             CheckTally.count(.serviceLeftDown)
             if let left = swarm.services.first(where: { $0.replicas > 0 }) {
@@ -187,6 +216,14 @@ extension SequencePlayer {
                 CheckTally.excuse(.spreadRelease, "a drain leaves an old task")
                 continue
             }
+            if action == .pause, has > 0 {
+                CheckTally.excuse(.spreadRelease, "a pause replaces one more task")
+                continue
+            }
+            if old.updateStatus?.state == .updating, old.spec.marker == nil, old.tag != "crash" {
+                CheckTally.excuse(.spreadRelease, "a good update finishes by itself")
+                continue
+            }
             if old.updateStatus?.state == .updating, old.tag == "crash", has > 0 {
                 CheckTally.excuse(
                     .spreadRelease,
@@ -194,7 +231,7 @@ extension SequencePlayer {
                 )
                 continue
             }
-            if action == .scaleUp, old.tag != "crash", has > 0 {
+            if action == .scale, old.tag != "crash", has > 0 {
                 CheckTally.excuse(.spreadRelease, "a healthy canary can be scaled")
                 continue
             }

@@ -16,14 +16,15 @@ extension SequencePlayer {
             // Swarm prefers another node for a new task, so the data is safe only with a pin.
             try docker("service create -d --name neighbor --replicas 3 plain:1")
         }
-        try deploy(tag: sequence.hasPast ? "0" : "1")
-        if sequence.hasPast { try addPast() }
+        try deploy(tag: sequence.start != .new ? "0" : "1")
+        if sequence.start != .new { try addPast() }
         try useOnly(swarm.store.nodes.map(\.displayName))
         swarm.run(.seconds(180))
         guard swarm.isHealthy(), let main = swarm.main else {
             throw ProgramError("\(sequence) is not healthy")
         }
         releases.observe(swarm.tags, working: swarm.tags.keys)
+        original = main.spec
         if stack.hasData {
             swarm.writers = WriterWatch(main.id, hasVolumePerSlot: stack == .slots, in: swarm.world)
         }

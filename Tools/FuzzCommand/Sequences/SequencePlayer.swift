@@ -23,7 +23,7 @@ struct SequencePlayer: Sendable {
     /// The time in which a user looks at a failure, or waits for a command that has not waited.
     static let pause = Duration.seconds(45)
 
-    private(set) var sequence: ActionSequence
+    var sequence: ActionSequence
     var swarm: SequenceSwarm
     var releases = UndoModel()
     /// The releases that have worked, but that Swarm has judged to have failed, each with the reason.
@@ -39,14 +39,22 @@ struct SequencePlayer: Sendable {
     private(set) var trace: [String] = []
     /// A wrong exit code or report of the last action, which does not end the sequence.
     private(set) var wrongReport: SequenceViolation?
-    private var cause: SequenceCause?
+    /// The last step that changed the swarm, which is responsible for the containers that start.
+    var cause: SequenceStep?
+    /// The main service as it was first deployed.
+    var original: ServiceSpec?
     let directory: String
     let engines: HostSession
 
     var stack: SequenceStack { sequence.stack }
 
-    init(_ stack: SequenceStack, hasPast: Bool, directory: String, engines: HostSession) throws {
-        sequence = ActionSequence(stack: stack, hasPast: hasPast)
+    init(
+        _ stack: SequenceStack,
+        _ start: ActionSequence.Start,
+        directory: String,
+        engines: HostSession
+    ) throws {
+        sequence = ActionSequence(stack: stack, start: start)
         swarm = try SequenceSwarm(nodeCount: stack.nodeCount)
         constraints = stack.constraints
         (self.directory, self.engines) = (directory, engines)
@@ -66,17 +74,14 @@ struct SequencePlayer: Sendable {
 
     /// Plays an action, and returns whether it has changed the swarm.
     @discardableResult
-    mutating func play(_ action: SequenceAction) async throws -> Bool {
-        sequence.actions.append(action)
-        wrongReport = nil
+    mutating func play(_ action: UserAction) async throws -> Bool {
         let before = swarm
-        let step = try step(for: action)
-        let destinations = destinations(of: action)
-        swarm.writers?.destinations = destinations
+        let step = try begin(action)
+        let moves = swarm.writers?.destinations.isEmpty == false
         let result = try await run(step)
         swarm.writers?.destinations = []
         // skep tells the user to put the new constraint into the stack file.
-        if !destinations.isEmpty, result.code == 0 {
+        if moves, result.code == 0 {
             constraints = swarm.main?.spec.task.placement.constraints ?? []
         }
         try checkData()
@@ -93,25 +98,41 @@ struct SequencePlayer: Sendable {
         guard swarm.writeCount != before.writeCount else { return false }
 
         // A script continues as soon as a wait has succeeded.
-        let hasWaited = step.waits || [.rotate, .quickStop, .quickCrash].contains(action)
+        let hasWaited =
+            step.waits
+            || [.rotate, .quickStop, .quickCrash, .quickRelease, .pause].contains(action)
         try pass(hasWaited && result.code == 0 ? .zero : Self.pause)
         noteVerdictsOfSwarm(on: action, since: before)
+        try checkSettings(by: step.name)
         if !action.changesRelease { try checkSideEffects(by: action, since: before) }
         return true
     }
 
-    mutating func run(_ step: SequenceStep) async throws -> InProcessCommand.Result {
+    /// Adds an action to the sequence, and returns its step.
+    mutating func begin(_ action: UserAction) throws -> SequenceStep {
+        sequence.actions.append(action)
+        wrongReport = nil
+        let destinations = destinations(of: action)
+        swarm.writers?.destinations = destinations
+        return try step(for: action)
+    }
+
+    mutating func run(_ step: SequenceStep, meeting interference: Interference? = nil) async throws
+        -> InProcessCommand.Result
+    {
         let before = swarm
         var result = InProcessCommand.Result()
         if step.isDocker {
             try swarm.docker(step.words)
         } else {
-            result = await InProcessCommand.run(step.words, on: &swarm, engines: engines)
+            let session = SequenceSession(swarm, engines: engines, meeting: interference)
+            result = try await MaintenanceFile.reserved(if: step.words.contains("maintenance")) {
+                try await InProcessCommand.run(step, in: session)
+            }
+            swarm = session.remains
         }
-        if swarm.writeCount != before.writeCount {
-            cause = SequenceCause(step: step)
-        }
-        trace.append("$ " + step.words.joined(separator: " "))
+        if swarm.writeCount != before.writeCount { cause = step }
+        trace.append("$ " + (step.keys?.description ?? step.words.joined(separator: " ")))
         trace += (result.output + ["exit code \(result.code) after \(swarm.now - before.now)"]).map
         { "    \($0)" }
         if result.code == 64 { throw ProgramError("invalid command: \(trace.suffix(4))") }
@@ -133,10 +154,11 @@ struct SequencePlayer: Sendable {
         }
         trace.append("# after \(time): \(states.joined(separator: ", "))")
         try checkData()
+        try checkRollbackBySwarm()
     }
 
     private mutating func noteVerdictsOfSwarm(
-        on action: SequenceAction,
+        on action: UserAction,
         since before: SequenceSwarm
     ) {
         for old in before.services where swarm.tags[old.name] != old.tag {
@@ -154,8 +176,8 @@ struct SequencePlayer: Sendable {
 
     private mutating func checkData() throws {
         guard !hasLostData, let (check, detail) = swarm.writers?.harm, let cause else { return }
-        guard let excuse = cause.excuse(in: swarm) else {
-            throw violation(check, by: cause.step.name, detail)
+        guard let excuse = cause.excuse(for: check, in: swarm) else {
+            throw violation(check, by: cause.name, detail)
         }
         CheckTally.excuse(check, excuse)
         trace.append("# excused (\(excuse)): \(detail)")
@@ -180,7 +202,7 @@ struct SequencePlayer: Sendable {
     private var spareNode: Node? { swarm.store.nodes.first { $0.displayName == "node3" } }
 
     /// The nodes to which an action may move the volume.
-    private func destinations(of action: SequenceAction) -> [NodeID] {
+    private func destinations(of action: UserAction) -> [NodeID] {
         switch action {
         case .move: [spareNode?.id].compactMap(\.self)
         case .retire where stack.hasData: swarm.store.nodes.map(\.id)
@@ -188,42 +210,33 @@ struct SequencePlayer: Sendable {
         }
     }
 
-    private func step(for action: SequenceAction) throws -> SequenceStep {
-        let (name, main) = (action.rawValue, SequenceStack.main)
-
+    private func step(for action: UserAction) throws -> SequenceStep {
         let tag = action.crashes ? "crash" : newTag
-        let image = "\(stack.repository):\(tag)"
-        let node = usedWorker?.displayName ?? stack.home
-        func skep(_ line: String) -> SequenceStep { SequenceStep(name, "skep " + line) }
+        let drained = swarm.store.nodes.first { $0.spec.availability == .drain }
+        let target = ActionTarget(
+            service: SequenceStack.main,
+            image: "\(stack.repository):\(tag)",
+            replicas: stack.replicas + (stack.hasData ? 0 : 1),
+            variable: "STEP=\(newTag)",
+            node: (action == .activate ? drained : usedWorker)?.displayName ?? stack.home
+        )
+        var step = SequenceStep(
+            action.rawValue,
+            try action.command(for: target) ?? command(for: action, tag: tag)
+        )
+        if sequence.start == .keys { step.keys = action.keys(for: target) }
+        return step
+    }
+
+    private func command(for action: UserAction, tag: String) throws -> String {
         switch action {
-        case .release, .crash: return skep("set image \(main)=\(image)")
-        case .restart: return skep("restart \(main)")
-        case .canary: return skep("set image \(main)=\(image) --canary 1")
-        case .promote: return skep("rollout promote \(main) --full")
         case .deploy, .deployCrash:
             let file = try write(stack.file(main: tag, other: newTag, constraints: constraints))
-            return skep("deploy -c \(file) shop")
-        case .rotate: return SequenceStep(name, ":rotate key \(try write("new"))")
-        case .scaleUp, .scaleToZero:
-            let count = action == .scaleToZero ? 0 : stack.replicas + (stack.hasData ? 0 : 1)
-            return skep("scale \(main)=\(count)")
-        case .stop, .start: return skep("stack \(name) shop")
-        case .quickStop: return skep("stack stop shop -d")
-        case .quickCrash: return skep("set image \(main)=\(image) -d")
-        case .variable: return skep("set env \(main) STEP=\(newTag)")
-        case .undo: return skep("rollout undo \(main)")
-        case .undoAtOnce: return skep("rollout undo \(main) --all-at-once")
-        case .undoStack: return skep("rollout undo shop")
-        case .backup: return skep("volume backup shop_data -o \(directory)/backup.tar")
-        case .move: return skep("volume move shop_data --to node3 --yes")
-        case .drain: return skep("drain \(node)")
-        case .retire: return skep("retire \(node) --yes")
-        case .run: return skep("run \(main) -- echo done")
-        case .drainNow: return skep("drain \(node) --now")
-        case .safeDrain: return skep("drain \(node) --safe")
-        case .acceptedDrain: return skep("drain \(node) --safe --accept data")
-        case .dockerRelease, .dockerCrash:
-            return SequenceStep(name, "docker service update -d --image \(image) \(main)")
+            return "skep deploy -c \(file) shop"
+        case .rotate: return ":rotate key \(try write("new"))"
+        case .volumeBackup: return "skep volume backup shop_data -o \(directory)/backup.tar"
+        case .move: return "skep volume move shop_data --to node3 --yes"
+        default: throw ProgramError("a sequence has no action \(action.rawValue)")
         }
     }
 

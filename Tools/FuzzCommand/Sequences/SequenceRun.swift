@@ -1,4 +1,4 @@
-import Agreement
+@testable import Agreement
 import Foundation
 import Hosting
 import ProgramKit
@@ -11,6 +11,7 @@ struct SequenceRun: Sendable {
     }
 
     let length: Int
+    var flaw: OperationFlaw?
     /// The shortest sequence for each kind of violation that skep is known to have.
     let expected: [String: ActionSequence]
 
@@ -84,6 +85,22 @@ struct SequenceRun: Sendable {
         return unexpected == 0 && staleCount == 0
     }
 
+    /// Plants each bug, and returns whether its sequence fails with it and passes without it.
+    func findFlaws() async throws -> Bool {
+        var hasPassed = true
+        for flaw in OperationFlaw.allCases {
+            let sequence = try ActionSequence(flaw.witness)
+            var flawed = self
+            flawed.flaw = flaw
+            let found = try await flawed.replay(sequence).violations.first?.signature
+            let isClean = try await replay(sequence).violations.isEmpty
+            let verdict = isClean ? found ?? "FAILED, not found" : "FAILED without the bug"
+            print("\(flaw.rawValue): \(verdict) (\(sequence))")
+            hasPassed = hasPassed && isClean && found != nil
+        }
+        return hasPassed
+    }
+
     private func summary(of violation: SequenceViolation) -> String {
         let verdict = expected[violation.signature] == nil ? "FAILED" : "Expected failure"
         return "\(verdict) \(violation.signature): \(violation.sequence)\n    \(violation.detail)"
@@ -94,7 +111,12 @@ struct SequenceRun: Sendable {
     ) {
         try await withPlayer(for: sequence) { player in
             do {
-                for action in sequence.actions { try await player.play(action) }
+                let undisturbed = sequence.actions.dropLast(sequence.interference == nil ? 0 : 1)
+                for action in undisturbed { try await player.play(action) }
+                if let interference = sequence.interference, let last = sequence.actions.last {
+                    try await player.play(last, meeting: interference)
+                    return (player.trace, [])
+                }
             } catch let violation as SequenceViolation {
                 return (violation.trace, [violation])
             }
@@ -116,7 +138,7 @@ struct SequenceRun: Sendable {
     /// A sequence ends at an action that changes nothing, because a shorter one covers the rest.
     private func explore(
         _ player: SequencePlayer,
-        next: ArraySlice<SequenceAction>,
+        next: ArraySlice<UserAction>,
         into outcome: inout Outcome
     ) async throws {
         for action in next.isEmpty ? player.stack.actions : Array(next.prefix(1)) {
@@ -131,11 +153,42 @@ struct SequenceRun: Sendable {
                 continue
             }
             let actions = copy.sequence.actions
-            let isLast = actions.count >= length
+            // A key costs several times as much as its command.
+            let isLast = actions.count >= min(length, copy.sequence.start == .keys ? 2 : .max)
             outcome.violations += try await copy.violationsAtRest(
                 undoes: isLast && actions.contains(where: \.changesRelease)
             )
-            if !isLast { try await explore(copy, next: next.dropFirst(), into: &outcome) }
+            if isLast { continue }
+            let writes = Int(copy.swarm.requests - player.swarm.requests)
+            try await disturb(action, of: player, writes: writes, into: &outcome)
+            try await explore(copy, next: next.dropFirst(), into: &outcome)
+        }
+    }
+
+    /// Plays an action again with each interference after each of its writes.
+    ///
+    /// After another action, there are too many of those, so it takes one in turn.
+    private func disturb(
+        _ action: UserAction,
+        of player: SequencePlayer,
+        writes: Int,
+        into outcome: inout Outcome
+    ) async throws {
+        guard player.sequence.start == .past, !action.isDocker else { return }
+        var interferences = (1...writes).flatMap { write in
+            Interference.Kind.allCases.map { Interference(kind: $0, write: write) }
+        }
+        if !player.sequence.actions.isEmpty {
+            interferences = [interferences[outcome.count % interferences.count]]
+        }
+        for interference in interferences {
+            var copy = player
+            outcome.count += 1
+            do {
+                try await copy.play(action, meeting: interference)
+            } catch let violation as SequenceViolation {
+                outcome.violations.append(violation)
+            }
         }
     }
 
@@ -154,10 +207,11 @@ struct SequenceRun: Sendable {
         let engines = HostSession(try await ClusterHost.open(configuration))
         var player = try SequencePlayer(
             sequence.stack,
-            hasPast: sequence.hasPast,
+            sequence.start,
             directory: directory.path,
             engines: engines
         )
+        player.swarm.flaw = flaw
         let value = try await body(&player)
         await engines.close()
         return value

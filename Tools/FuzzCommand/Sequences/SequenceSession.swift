@@ -21,16 +21,32 @@ final class SequenceSession: ClusterSession {
     /// Runs the containers that copy volumes, which are not part of a swarm.
     private let engines: HostSession
 
-    init(_ swarm: SequenceSwarm, engines: HostSession) {
+    private let interference: Interference?
+    private let firstRequest: RequestID
+    /// The swarm at the moment when the command was killed.
+    private let killed = Mutex<SequenceSwarm?>(nil)
+
+    init(_ swarm: SequenceSwarm, engines: HostSession, meeting interference: Interference? = nil) {
         state = Mutex(swarm)
         self.engines = engines
+        self.interference = interference
+        firstRequest = swarm.requests
     }
 
     var swarm: SequenceSwarm { state.withLock { $0 } }
     var now: Moment { state.withLock { $0.now } }
+    var isKilled: Bool { killed.withLock { $0 != nil } }
+    /// The swarm that the command leaves.
+    var remains: SequenceSwarm { killed.withLock { $0 } ?? swarm }
 
-    func removeServices() {
-        for service in swarm.store.services { _ = try? perform(.removeService(service.id)) }
+    /// A task cannot be killed, but it ends once its services are gone.
+    func kill() {
+        killed.withLock { $0 = $0 ?? swarm }
+        state.withLock { swarm in
+            for service in swarm.store.services {
+                _ = try? swarm.perform(.removeService(service.id))
+            }
+        }
     }
 
     func advance(by time: Duration) { state.withLock { $0.run(time) } }
@@ -66,7 +82,18 @@ final class SequenceSession: ClusterSession {
     }
 
     func perform(_ command: ClusterCommand) throws(EngineError) -> CommandOutcome {
-        try state.withLock { swarm throws(EngineError) in try swarm.perform(command) }
+        let outcome = try state.withLock { swarm throws(EngineError) in
+            try swarm.perform(swarm.flaw?.corrupt(command, in: swarm.store) ?? command)
+        }
+        guard let interference, Int(swarm.requests - firstRequest) == interference.write else {
+            return outcome
+        }
+        switch interference.kind {
+        case .killResume, .killCancel: kill()
+        case .lostResponse: throw .deadlineExceeded
+        case .dockerLabel: state.withLock { $0.addLabel() }
+        }
+        return outcome
     }
 
     func logs(_ request: LogRequest) -> AsyncStream<[LogLine]> {

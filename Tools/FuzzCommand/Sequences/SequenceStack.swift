@@ -1,4 +1,5 @@
 import Agents
+import Agreement
 import Basics
 
 /// A kind of service on which sequences are played, as the stack `shop`.
@@ -43,38 +44,45 @@ enum SequenceStack: String, CaseIterable, Sendable {
 
     var replicas: Int {
         switch self {
-        case .web, .slots: 3
-        case .rollback: 2
+        case .web, .slots, .rollback: 3
         case .database, .constrained, .single, .client: 1
         }
     }
 
-    /// The node that the first version of the stack file selects.
-    var constraints: [String] { self == .constrained ? ["node.hostname == \(home)"] : [] }
+    /// The constraints in the first version of the stack file.
+    var constraints: [String] {
+        switch self {
+        case .constrained: ["node.hostname == \(home)"]
+        case .web: ["node.hostname != retired"]
+        default: []
+        }
+    }
 
-    var actions: [SequenceAction] {
-        let common: [SequenceAction] = [.release, .crash, .stop, .start, .undo]
+    var actions: [UserAction] {
+        let common: [UserAction] = [.release, .crash, .stop, .start, .undo]
         switch self {
         case .web:
             return common + [
-                .canary, .promote, .rotate, .restart, .scaleUp, .scaleToZero, .undoAtOnce,
-                .drain, .safeDrain, .retire, .run, .variable, .quickCrash, .dockerRelease,
-                .dockerCrash,
+                .canary, .promote, .rotate, .restart, .scale, .scaleToZero, .undoAtOnce,
+                .drain, .safeDrain, .retire, .run, .variable, .quickCrash, .dockerUpdate,
+                .dockerCrash, .quickRelease, .pause, .resume,
             ]
         case .rollback:
             return common + [
-                .deploy, .deployCrash, .undoStack, .quickCrash, .scaleUp, .dockerRelease,
+                .deploy, .deployCrash, .undoStack, .quickCrash, .scale, .dockerUpdate, .pause,
+                .resume,
             ]
         case .database:
             return common + [
-                .deploy, .rotate, .backup, .move, .scaleUp, .scaleToZero, .drain, .safeDrain,
-                .drainNow, .acceptedDrain, .retire, .run, .dockerRelease,
+                .deploy, .rotate, .volumeBackup, .move, .scale, .scaleToZero, .drain, .safeDrain,
+                .drainNow, .acceptedDrain, .drainInPlace, .activate, .maintenance, .retire, .run,
+                .dockerUpdate,
             ]
         case .constrained:
             return common + [
-                .deploy, .rotate, .backup, .move, .drain, .retire, .quickStop, .dockerCrash,
+                .deploy, .rotate, .volumeBackup, .move, .drain, .retire, .quickStop, .dockerCrash,
             ]
-        case .single: return common + [.backup, .quickStop]
+        case .single: return common + [.volumeBackup, .quickStop]
         case .slots: return common + [.restart, .rotate, .deploy, .safeDrain]
         case .client: return common + [.deploy, .deployCrash, .undoStack]
         }
@@ -82,7 +90,8 @@ enum SequenceStack: String, CaseIterable, Sendable {
 
     /// Returns the stack file, in which `other` is the tag of the second service.
     func file(main: String, other: String, constraints: [String]) -> String {
-        let policy = self == .rollback ? "{failure_action: rollback}" : "{}"
+        // The ratio changes no outcome, but shows if a command resets the update config.
+        let policy = self == .rollback ? "{failure_action: rollback}" : "{max_failure_ratio: 0.1}"
         let limit = self == .slots ? ", max_replicas_per_node: 1" : ""
         var text = """
             version: "3.8"

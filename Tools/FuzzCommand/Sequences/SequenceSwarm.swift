@@ -11,11 +11,18 @@ import UndoKit
 
 /// A simulated swarm, and the truth about it that the judge reads from its tasks and containers.
 struct SequenceSwarm: Sendable {
+    /// The label that another client adds.
+    static let label = "team"
+
     private(set) var world: World
+    var flaw: OperationFlaw?
+    private(set) var hasLabeled = false
+    /// Whether Swarm has rolled the main service back to a crash, even if only for a moment.
+    private(set) var hasRestoredCrash = false
     var writers: WriterWatch?
     /// The number of accepted writes to services and nodes.
     private(set) var writeCount = 0
-    private var requests: RequestID = 0
+    private(set) var requests: RequestID = 0
 
     init(nodeCount: Int) throws {
         world = World(seed: 1, catalog: SequenceStack.catalog, name: "test", preloadsImages: true)
@@ -61,8 +68,18 @@ struct SequenceSwarm: Sendable {
     private mutating func apply(_ input: Input, at moment: Moment) -> [Effect] {
         let edition = world.edition
         let effects = world.apply(input, at: moment)
-        if world.edition != edition { writers?.observe(world) }
+        guard world.edition != edition else { return effects }
+        writers?.observe(world)
+        if let main, main.isRolledBackBySwarm, main.tag == "crash" { hasRestoredCrash = true }
         return effects
+    }
+
+    /// Adds another client's label to the main service.
+    mutating func addLabel() {
+        guard let service = main else { return }
+        var spec = service.spec
+        spec.labels[Self.label] = "payments"
+        hasLabeled = (try? perform(service.updating(to: spec))) != nil
     }
 
     /// Sends the writes of a docker command, and does not wait.

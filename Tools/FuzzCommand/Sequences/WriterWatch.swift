@@ -37,7 +37,9 @@ struct WriterWatch: Sendable {
             CheckTally.count(.missingData, .secondWriter)
             let volume = volume(of: task)
             if homes[volume] == nil || destinations.contains(node) { homes[volume] = node }
-            if let home = homes[volume], home != node {
+            if running.count(where: { self.volume(of: $0) == volume }) > 1 {
+                harm = (.secondWriter, "two containers ran on the volume of slot \(task.slot)")
+            } else if let home = homes[volume], home != node {
                 isUnavoidable =
                     hasVolumePerSlot
                     && world.store.tasks(of: service).contains {
@@ -49,8 +51,6 @@ struct WriterWatch: Sendable {
                     .missingData,
                     "slot \(task.slot) started on \(names[0]), and its data is on \(names[1])"
                 )
-            } else if running.count(where: { self.volume(of: $0) == volume }) > 1 {
-                harm = (.secondWriter, "two containers ran on the volume of slot \(task.slot)")
             }
         }
     }

@@ -16,10 +16,13 @@ final class HistoryPlayer {
     private var hasOptionalService = false
     private var replicas = 2
     private var lastDeployment: HistoryStep?
+    /// Whether the user presses a key for each change of one service.
+    private let usesKeys: Bool
 
     init(_ runner: StepRunner, seed: UInt64) {
         self.runner = runner
         random = SeededGenerator(seed: seed)
+        usesKeys = !seed.isMultiple(of: 2)
     }
 
     private var testbed: any Testbed { runner.shell.testbed }
@@ -27,32 +30,52 @@ final class HistoryPlayer {
     /// A wait for a service that has never worked ends only at its timeout.
     private var timeout: String { "--timeout \(testbed.cluster.kind == .real ? 90 : 15)s" }
 
-    func play(_ action: HistoryAction) throws {
+    func play(_ action: UserAction) throws {
         guard let step = try step(for: action) else { return }
         for _ in 1...(action == .retry ? 3 : 1) {
             let before = cluster
             var step = step
-            let running = try run(&step, for: action)
-            let end = try testbed.cluster.now + Self.pause
-            _ = try runner.watch(for: .seconds(60)) { try testbed.cluster.now >= end }
-            try runner.settle()
+            let (code, output) = try perform(&step, for: action)
             let state = cluster.services.map { "\($0.shortName):\($0.release)×\($0.replicas ?? 0)" }
             runner.record("# \(state.joined(separator: " "))")
             let result = HistoryJudge.Observation(
                 step: step,
-                code: running.exitCode ?? 1,
-                output: running.output,
+                code: code,
+                output: output,
                 before: before,
                 after: cluster
             )
             try runner.judge.check { try judge.check(result) }
         }
         try runner.checkScreens()
-        if action == .pruneConfigs { judge.noteLostRecords() }
+        if action == .dockerPruneConfigs { judge.noteLostRecords() }
         if step.isDeployment { lastDeployment = step }
     }
 
-    private func run(_ step: inout HistoryStep, for action: HistoryAction) throws -> RunningStep {
+    /// Returns the exit code and the output once the cluster is idle again.
+    private func perform(_ step: inout HistoryStep, for action: UserAction) throws -> (
+        Int32, String
+    ) {
+        guard let keys = step.keys else {
+            let running = try run(&step, for: action)
+            try rest()
+            return (running.exitCode ?? 1, running.output)
+        }
+        let user = try ConsoleUser(runner)
+        defer { user.leave() }
+        let (isConfirmed, dialog) = try user.confirm(keys)
+        // The console stays open, because it supervises the update.
+        try rest()
+        return (isConfirmed ? 0 : 1, dialog)
+    }
+
+    private func rest() throws {
+        let end = try testbed.cluster.now + Self.pause
+        _ = try runner.watch(for: .seconds(60)) { try testbed.cluster.now >= end }
+        try runner.settle()
+    }
+
+    private func run(_ step: inout HistoryStep, for action: UserAction) throws -> RunningStep {
         guard action == .interrupt || action == .scaleDuring else {
             return try runner.perform(step.command)
         }
@@ -74,17 +97,17 @@ final class HistoryPlayer {
         return try runner.wait(for: running)
     }
 
-    private func step(for action: HistoryAction) throws -> HistoryStep? {
+    private func step(for action: UserAction) throws -> HistoryStep? {
         let service = random.pick(Self.services)
         switch action {
         case .deploy:
             replicas = random.pick([2, 3])
             return deployment("--wait")
-        case .ordered, .interrupt: return deployment("--ordered")
+        case .staged, .interrupt: return deployment("--ordered")
         case .atomic: return deployment("--atomic")
         case .canary: return deployment("--canary 1", releasing: "web")
-        case .crash: return deployment("", crashing: service)
-        case .orderedCrash: return deployment("--ordered", crashing: service)
+        case .deployCrash: return deployment("", crashing: service)
+        case .stagedCrash: return deployment("--ordered", crashing: service)
         case .atomicCrash:
             return deployment(random.pick(["--atomic", "--ordered --atomic"]), crashing: service)
         case .scaleDuring:
@@ -100,33 +123,49 @@ final class HistoryPlayer {
             return step
         case .retry: return lastDeployment
         case .dockerDeploy: return deployment(nil)
-        case .dockerCrash: return deployment(nil, crashing: service)
-        case .repair, .setImage:
+        case .dockerDeployCrash: return deployment(nil, crashing: service)
+        case .dockerUpdate, .release:
             let name = cluster.services.first { $0.release == "crash" }?.shortName ?? service
             let release = newRelease(of: name)
-            let image = ShopService.web.image(release)
-            let command =
-                action == .repair
-                ? "docker service update -d -q --image \(image) shop_\(name)"
-                : "skep set image shop_\(name)=\(image) --wait \(timeout)"
-            return HistoryStep(command: command, releases: [name: release])
-        case .scale:
-            let count = random.pick([4, 5])
-            let command = random.pick(["skep scale", "docker service scale -d"])
-            return HistoryStep(
-                command: "\(command) shop_\(service)=\(count)",
-                scales: [service: count]
+            let target = ActionTarget(
+                service: "shop_" + name,
+                image: ShopService.web.image(release)
             )
-        case .remove:
-            return HistoryStep(command: "docker service rm shop_\(service)", removes: [service])
-        case .pruneConfigs: return HistoryStep(command: "docker config rm $(docker config ls -q)")
-        case .replaceNode: return nodeReplacement
+            var step = plain(action, on: target)
+            if action == .release { step.command += " --wait \(timeout)" }
+            step.releases = [name: release]
+            return step
+        case .scale:
+            let target = ActionTarget(service: "shop_" + service, replicas: random.pick([4, 5]))
+            let isSkep = random.pick([true, false])
+            var step = plain(isSkep ? .scale : .dockerScale, on: target)
+            if isSkep { step.command += " \(timeout)" }
+            step.scales = [service: target.replicas]
+            return step
+        case .dockerRemove:
+            var step = plain(action, on: ActionTarget(service: "shop_" + service))
+            step.removes = [service]
+            return step
+        case .dockerPruneConfigs: return plain(action, on: ActionTarget())
+        case .dockerReplaceNode: return nodeReplacement
         case .promote: return rollout("promote shop --full")
         case .abort: return rollout("abort shop")
-        case .undo: return rollout("undo shop")
-        case .undoService: return rollout("undo shop_\(service)")
+        case .undoStack: return rollout("undo shop")
+        case .undo:
+            var undo = rollout("undo shop_\(service)")
+            undo.keys = plain(action, on: ActionTarget(service: "shop_" + service)).keys
+            return undo
         case .advice: return try advice()
+        default: throw ProgramError("a history has no action \(action.rawValue)")
         }
+    }
+
+    private func plain(_ action: UserAction, on target: ActionTarget) -> HistoryStep {
+        var step = HistoryStep(command: action.command(for: target) ?? "")
+        if usesKeys, cluster.service(named: target.service) != nil {
+            step.keys = action.keys(for: target)
+        }
+        return step
     }
 
     private func newRelease(of service: String) -> String {

@@ -19,18 +19,12 @@ final class ScreenJudge {
     /// The console is read-only, because it would otherwise supervise the updates under test.
     init(_ shell: TestShell) throws {
         self.shell = shell
-        // A parallel test's fork can still hold the new script open, which would make an exec fail.
-        let program = PseudoTerminal.Program(
-            path: "/bin/sh",
-            arguments: [
-                shell.directory + "/bin/skep", "attach", "--read-only",
-                "unix://" + shell.testbed.cluster.engine.path,
-            ],
-            environment: shell.environment.merging(["TERM": "xterm-256color"]) { $1 },
-            directory: shell.directory
-        )
         // A narrower dashboard drops the images to show the cause of a problem.
-        console = try TerminalSession(program, columns: 130, rows: 44)
+        console = try shell.attachConsole(
+            ["--read-only", "unix://" + shell.testbed.cluster.engine.path],
+            columns: 130,
+            rows: 44
+        )
     }
 
     /// Reads the pending frames, because a console blocks if its terminal is full.

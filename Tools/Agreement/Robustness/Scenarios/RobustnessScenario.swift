@@ -35,15 +35,15 @@ struct ScenarioRound: Sendable {
 
 /// Two operations in the order in which they start.
 package struct OperationPair: Hashable, Sendable {
-    let first: String
-    let second: String
+    let first: UserAction
+    let second: UserAction
 
     /// Every pair that involves skep, in a fixed random order.
     package static let all: [OperationPair] = {
         let operations = RobustnessAction.operations
         var pairs = operations.flatMap { first in operations.map { Self(first: first, second: $0) }
         }
-        pairs.removeAll { [$0.first, $0.second].allSatisfy(RobustnessAction.isDocker) }
+        pairs.removeAll { $0.first.isDocker && $0.second.isDocker }
         var random = SeededGenerator(seed: 1)
         return pairs.map { (random.next(), $0) }.sorted { $0.0 < $1.0 }.map(\.1)
     }()
@@ -59,7 +59,7 @@ package struct RobustnessScenario: Sendable {
     var nodeCount: Int
     var stackSeed: UInt64
     var rounds: [ScenarioRound] = []
-    var history: [HistoryAction] = []
+    var history: [UserAction] = []
 
     /// Generates a scenario.
     ///
@@ -70,7 +70,7 @@ package struct RobustnessScenario: Sendable {
         stackSeed = seed
         var random = SeededGenerator(seed: seed)
         if isHistory {
-            history = HistoryAction.history(using: &random)
+            history = UserAction.history(using: &random)
             return
         }
         let pairs = OperationPair.all
@@ -78,7 +78,7 @@ package struct RobustnessScenario: Sendable {
         for index in 0..<Self.roundCount {
             let pair =
                 nodeCount == 1
-                ? random.pick(pairs.filter { $0.first != "move" && $0.second != "move" })
+                ? random.pick(pairs.filter { $0.first != .move && $0.second != .move })
                 : pairs[(turn * Self.roundCount + index) % pairs.count]
             rounds.append(round(of: pair, using: &random))
         }
@@ -86,7 +86,7 @@ package struct RobustnessScenario: Sendable {
 
     private func round(of pair: OperationPair, using random: inout SeededGenerator) -> ScenarioRound
     {
-        func actions(_ operation: String, on subject: ShopService) -> [RobustnessAction] {
+        func actions(_ operation: UserAction, on subject: ShopService) -> [RobustnessAction] {
             RobustnessAction.all.filter {
                 $0.operation == operation && $0.subjects.contains(subject)
             }
@@ -96,11 +96,11 @@ package struct RobustnessScenario: Sendable {
         }
         let subject = random.pick(subjects)
         var overlaps: [ScenarioRound.Overlap] = [.after, .during, .during, .term, .kill]
-        if RobustnessAction.isDocker(pair.first) {
+        if pair.first.isDocker {
             overlaps = [.after, .during]
-        } else if !RobustnessAction.isDocker(pair.second) {
+        } else if !pair.second.isDocker {
             // In a race with docker, the test could not decide which client caused a change.
-            overlaps = pair.first == "timer" ? [.race] : overlaps + [.race]
+            overlaps = pair.first == .timer ? [.race] : overlaps + [.race]
         }
         let disturbances = Disturbance.allCases.filter { nodeCount > 1 || !$0.needsSeveralNodes }
         return ScenarioRound(
@@ -151,7 +151,7 @@ extension RobustnessScenario: CustomStringConvertible {
         (isReal, nodeCount, stackSeed) = (header.1 == "real", header.2 == "1" ? 1 : 5, seed)
         if parts.count == 2, parts[1].hasPrefix("history ") {
             history = try parts[1].split(separator: " ").dropFirst().map { name in
-                if let action = HistoryAction(rawValue: String(name)) { return action }
+                if let action = UserAction(rawValue: String(name)) { return action }
                 throw ProgramError("invalid action \"\(name)\". See docs/dev/robustness.md.")
             }
             return

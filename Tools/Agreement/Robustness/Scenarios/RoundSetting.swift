@@ -117,7 +117,8 @@ struct RoundSetting {
     var resume: ShellStep { rollout("rollout resume \(service)") }
 
     var pause: ShellStep {
-        ShellStep("skep rollout pause \(service)", .staysOpen, .mustSucceed).with {
+        // With few replicas, the pause itself replaces the last old task.
+        ShellStep("skep rollout pause \(service) --accept release", .staysOpen, .mustSucceed).with {
             $0.goals = [.pause(subject): "on"]
             $0.cancel = [resume]
         }

@@ -1,5 +1,6 @@
 import Foundation
 import ProgramKit
+import TerminalKit
 
 /// A directory and an environment in which shell commands reach a testbed.
 package final class TestShell {
@@ -35,6 +36,18 @@ package final class TestShell {
 
     /// The command that gives another shell this directory and environment.
     package var entryCommand: String { ". \(directory)/env.sh" }
+
+    func attachConsole(_ options: [String] = [], columns: Int, rows: Int) throws -> TerminalSession
+    {
+        // A parallel test's fork can still hold the new script open, which would make an exec fail.
+        let program = PseudoTerminal.Program(
+            path: "/bin/sh",
+            arguments: [directory + "/bin/skep", "attach"] + options,
+            environment: environment.merging(["TERM": "xterm-256color"]) { $1 },
+            directory: directory
+        )
+        return try TerminalSession(program, columns: columns, rows: rows)
+    }
 
     package func close() {
         relay.stop()

@@ -21,8 +21,9 @@ struct ComparisonRun {
     /// An action as a user enters it.
     private struct Commands {
         let target: String
-        /// The line at the console's prompt.
+        /// The line for `what-if`, and for the console's prompt if the action has no key.
         let console: String
+        var keys: ActionKeys?
         /// The subcommand, or `nil` if only the console can perform the action.
         var shell: [String]?
         /// The subcommand's own dry run.
@@ -41,21 +42,9 @@ struct ComparisonRun {
     }
 
     private func commands(for action: GeneratedAction) -> Commands {
-        func node(_ index: Int, _ verb: String, _ shell: [String]?, dryRun: Bool = true) -> Commands
-        {
-            let name = cluster.nodes[index]
-            let shell = shell.map { $0 + [name] }
-            return Commands(
-                target: name,
-                console: "\(verb) \(name)",
-                shell: shell,
-                dryRun: dryRun ? shell.map { $0 + ["--dry-run"] } : nil
-            )
-        }
         // An earlier case can leave a failing update, and the forecast must hold for that too.
         let accepted = "--accept=release"
-        switch action {
-        case .deploy:
+        if action.kind == .deploy {
             let file = ["-c", "stack.yml", stack, "--resolve-image", "never", accepted]
             return Commands(
                 target: stack,
@@ -63,32 +52,43 @@ struct ComparisonRun {
                 shell: ["deploy"] + file,
                 dryRun: ["plan"] + file
             )
-        case .scale(let service):
-            let name = "\(stack)_\(service.name)"
-            return Commands(
-                target: name,
-                console: "scale \(name) \(service.replicas)",
-                shell: ["scale", accepted, "\(name)=\(service.replicas)"]
-            )
-        case .image(let service):
-            let name = "\(stack)_\(service.name)"
-            return Commands(target: name, console: "image \(name) \(service.image(on: cluster))")
-        case .forceUpdate(let service):
-            let name = "\(stack)_\(service.name)"
-            return Commands(target: name, console: "restart \(name)")
-        case .rollback(let service):
-            let name = "\(stack)_\(service.name)"
-            let shell = ["rollout", "undo", name]
-            return Commands(target: name, console: "rollback \(name)", shell: shell)
-        case .drain(let index): return node(index, "drain --now", ["drain", "--now"])
-        case .safeDrain(let index):
-            // The quorum risk is about shutting the node down afterward, which is not tested.
-            return node(index, "safe-drain", ["drain", "--safe", "--accept", "quorum"])
-        case .activate(let index): return node(index, "activate", ["activate"], dryRun: false)
-        case .demote(let index): return node(index, "demote", ["demote"])
-        case .promote(let index): return node(index, "promote", ["promote"])
-        case .removeNode(let index): return node(index, "rm node", nil)
         }
+        let target = target(of: action)
+        let name = action.node == nil ? target.service : target.node
+        let line = action.kind.command(for: target) ?? "skep rm node \(name)"
+        let words = line.split(separator: " ").dropFirst().map(String.init)
+        var commands = Commands(
+            target: name,
+            console: action.kind == .safeDrain
+                ? "safe-drain \(name)" : words.joined(separator: " "),
+            keys: action.kind.keys(for: target),
+            shell: words
+        )
+        switch action.kind {
+        case .release, .restart, .removeNode: commands.shell = nil
+        case .scale: commands.shell = words + [accepted]
+        // The quorum risk is about shutting the node down afterward, which is not tested.
+        case .safeDrain: commands.shell = words + ["--accept", "quorum"]
+        default: break
+        }
+        if action.node != nil, action.kind != .activate {
+            commands.dryRun = commands.shell.map { $0 + ["--dry-run"] }
+        }
+        return commands
+    }
+
+    private func target(of action: GeneratedAction) -> ActionTarget {
+        var target = ActionTarget(stack: stack)
+        if let service = action.services.first {
+            target.service = "\(stack)_\(service.name)"
+            target.image = service.image(on: cluster)
+            target.replicas = service.replicas
+        }
+        if let index = action.node {
+            target.node = cluster.nodes[index]
+            target.isManager = index < 3
+        }
+        return target
     }
 
     private func play(_ action: GeneratedAction, from state: inout ObservedCluster) throws
@@ -97,7 +97,8 @@ struct ComparisonRun {
         let (before, commands) = (state, commands(for: action))
         var result = CaseResult(title: commands.console)
         var dryRuns = commands.dryRun.map { [$0] } ?? []
-        if case .deploy(let services) = action {
+        if action.kind == .deploy {
+            let services = action.services
             let cpus = before.nodes.map(\.cpus).min() ?? 0
             let file =
                 "services:\n" + services.map { $0.yaml(on: cluster, nodeCPUs: cpus) }.joined() + """
@@ -162,12 +163,11 @@ struct ComparisonRun {
         _ commands: Commands,
         mayStall: Bool
     ) throws -> Command.Output? {
-        switch action {
+        switch action.kind {
         case .removeNode: nil
         case .activate: try commands.shell.map(cluster.skep)
-        case .drain, .safeDrain, .demote, .promote:
-            try commands.shell.map { try cluster.skep($0 + timeout) }
-        case .deploy, .scale, .image, .forceUpdate, .rollback:
+        case .drainNow, .safeDrain, .role: try commands.shell.map { try cluster.skep($0 + timeout) }
+        default:
             try cluster.skep(
                 (commands.shell ?? ["wait", commands.target])
                     + (mayStall ? ["--timeout", "\(stallTimeout)s"] : timeout)
@@ -185,24 +185,16 @@ struct ComparisonRun {
     ) throws -> Prediction {
         let console = try cluster.openConsole()
         try console.see(cluster.nodes[0])
-        try console.command(commands.console)
-        if case .deploy = action {
+        if let keys = commands.keys {
+            try console.press(keys)
+        } else {
+            try console.command(commands.console)
+        }
+        if action.kind == .deploy {
             try console.see("press enter to confirm")
             try console.type("<enter>")
         }
-        try console.see("[ Cancel ]")
-        try console.type("^o")
-        var lines: [String] = []
-        func read() throws {
-            // Read the dialog twice, because a frame can arrive in parts.
-            try console.wait(for: "the dialog with its forecast") { picture in
-                defer { lines = picture.dialogLines }
-                return !lines.isEmpty && lines == picture.dialogLines
-                    && lines.contains { $0.contains(#/Expected result(?!: calc)|No forecast|✗/#) }
-                    && !lines.contains { $0.contains("calculating") }
-            }
-        }
-        try read()
+        let lines = try console.readDialog()
         let prediction = Prediction(dialog: lines)
         let button = lines.joined().firstMatch(of: #/\[ Cancel \] +\[ (.+?) \]/#)?.1
         if commands.shell == nil, !prediction.isRejected, let button {
@@ -224,22 +216,6 @@ struct ComparisonRun {
         console.terminal.send(signal: SIGTERM)
         _ = try console.waitForEnd()
         return prediction
-    }
-}
-
-extension TerminalPicture {
-    /// The text of the open dialog from its title to its buttons, or no lines if none is open.
-    fileprivate var dialogLines: [String] {
-        let rows = lines.map(Array.init)
-        guard let last = row(with: ["[ Cancel ]"]),
-            let button = lines[last].firstRange(of: "[ Cancel ]")
-        else { return [] }
-        let left = lines[last][..<button.lowerBound].count - 2
-        guard left >= 0,
-            let first = rows[..<last].lastIndex(where: { $0.dropFirst(left).first == "┌" }),
-            let right = rows[first][left...].firstIndex(of: "┐")
-        else { return [] }
-        return rows[first...last].map { String($0.prefix(right).dropFirst(left + 2)) }
     }
 }
 

@@ -1,41 +1,34 @@
 import Basics
 
-/// One thing that a team does to a stack over the months.
-enum HistoryAction: String, CaseIterable, Sendable {
-    case deploy, ordered, atomic, canary, promote, retry, interrupt
-    case crash
-    case orderedCrash = "ordered-crash"
-    case atomicCrash = "atomic-crash"
-    case addOrPrune = "add-or-prune"
-    case scaleDuring = "scale-during"
-    case dockerDeploy = "docker-deploy"
-    case dockerCrash = "docker-crash"
-    case repair, scale, remove
-    case setImage = "set-image"
-    case pruneConfigs = "prune-configs"
-    case replaceNode = "replace-node"
-    case undo, abort, advice
-    case undoService = "undo-service"
+extension UserAction {
+    /// The things that a team does to a stack over the months.
+    static let ofHistories: [Self] = [
+        .deploy, .staged, .atomic, .canary, .promote, .retry, .interrupt, .deployCrash,
+        .stagedCrash, .atomicCrash, .addOrPrune, .scaleDuring, .dockerDeploy, .dockerDeployCrash,
+        .dockerUpdate, .scale, .dockerRemove, .release, .dockerPruneConfigs, .dockerReplaceNode,
+        .undoStack, .abort, .advice, .undo,
+    ]
 
     private static let historyLength = 30
     private static let beginnings: [Self] = [
-        .dockerDeploy, .dockerDeploy, .deploy, .orderedCrash, .orderedCrash, .crash,
+        .dockerDeploy, .dockerDeploy, .deploy, .stagedCrash, .stagedCrash, .deployCrash,
     ]
     private static let responses: [Self] = [
-        .repair, .dockerDeploy, .retry, .undo, .abort, .advice, .scale,
+        .dockerUpdate, .dockerDeploy, .retry, .undoStack, .abort, .advice, .scale,
+    ]
+    private static let frequent: [Self] = [
+        .undoStack, .undoStack, .undoStack, .deploy, .dockerDeploy, .atomicCrash, .atomicCrash,
     ]
 
     private var leavesWork: Bool {
-        [.crash, .orderedCrash, .dockerCrash, .interrupt, .canary].contains(self)
+        [.deployCrash, .stagedCrash, .dockerDeployCrash, .interrupt, .canary].contains(self)
     }
 
     static func history(using random: inout SeededGenerator) -> [Self] {
-        let usual =
-            allCases + [.undo, .undo, .undo, .deploy, .dockerDeploy, .atomicCrash, .atomicCrash]
         var actions = [random.pick(beginnings)]
         while let last = actions.last, actions.count < historyLength {
             let responds = last.leavesWork && random.pick([true, true, false])
-            actions.append(random.pick(responds ? responses : usual))
+            actions.append(random.pick(responds ? responses : ofHistories + frequent))
         }
         return actions
     }
@@ -63,7 +56,11 @@ struct HistoryStep {
     var scales: [String: Int] = [:]
     var isDeployment = false
     var isAdvice = false
+    /// The keys to press instead of running the command.
+    var keys: ActionKeys?
 
     var isSkep: Bool { ShellStep(command).subcommand != nil }
-    var waits: Bool { ["--wait", "--ordered", "--atomic"].contains(where: command.contains) }
+    var waits: Bool {
+        keys == nil && ["--wait", "--ordered", "--atomic"].contains(where: command.contains)
+    }
 }

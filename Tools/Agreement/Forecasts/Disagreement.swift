@@ -38,7 +38,7 @@ extension Prediction {
             Disagreement(source: source, fact: fact, detail: "\(name): \(detail)")
         }
         // `drain --safe` rejects a risky drain, whereas the console warns and lets you continue.
-        if case .safeDrain = outcome.action, name != "drain", !outcome.isApplied, warns == true {
+        if outcome.action.kind == .safeDrain, name != "drain", !outcome.isApplied, warns == true {
             return []
         }
         if needsConsent, !outcome.isApplied { return [] }

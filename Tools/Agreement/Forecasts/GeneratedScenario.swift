@@ -1,28 +1,20 @@
 import Basics
 
-/// A change that an operator makes.
-///
-/// Nodes are indexes into ``TestCluster/nodes``.
-enum GeneratedAction: Sendable {
-    case deploy([GeneratedService])
-    case scale(GeneratedService)
-    case image(GeneratedService)
-    case forceUpdate(GeneratedService)
-    case rollback(GeneratedService)
-    case drain(Int)
-    case safeDrain(Int)
-    case activate(Int)
-    case demote(Int)
-    case promote(Int)
-    case removeNode(Int)
+/// An action of a generated scenario.
+struct GeneratedAction: Sendable {
+    let kind: UserAction
+    /// The stack of a deployment, or else the one service.
+    var services: [GeneratedService] = []
+    /// An index into ``TestCluster/nodes``.
+    var node: Int?
+
+    init(_ kind: UserAction, _ services: [GeneratedService] = [], node: Int? = nil) {
+        (self.kind, self.services, self.node) = (kind, services, node)
+    }
 
     /// The service for which the action releases a version that fails only when it runs.
     var defectiveService: String? {
-        switch self {
-        case .deploy(let services): services.first { $0.defect != nil }?.name
-        case .image(let service) where service.defect != nil: service.name
-        default: nil
-        }
+        [.deploy, .release].contains(kind) ? services.first { $0.defect != nil }?.name : nil
     }
 }
 
@@ -40,7 +32,7 @@ struct GeneratedScenario {
     init(seed: UInt64) {
         random = SeededGenerator(seed: seed)
         services = (0..<3).map { GeneratedService(number: $0, using: &random) }
-        actions = [.deploy(services)]
+        actions = [GeneratedAction(.deploy, services)]
         while actions.count < 6 {
             if let action = nextAction() { actions.append(action) }
         }
@@ -55,30 +47,30 @@ struct GeneratedScenario {
             guard services[index].mode == .replicated else { return nil }
             let others = [0, 1, 2, 3, 4, 6].filter { $0 != services[index].replicas }
             services[index].replicas = random.pick(others)
-            return .scale(services[index])
+            return GeneratedAction(.scale, [services[index]])
         case 2:
             services[index].version = services[index].version % 3 + 1
-            return .image(services[index])
-        case 3: return .forceUpdate(services[index])
+            return GeneratedAction(.release, [services[index]])
+        case 3: return GeneratedAction(.restart, [services[index]])
         case 4:
             services[index].version = services[index].version % 3 + 1
             services[index].reservation = random.pick(GeneratedService.reservations)
-            return .deploy(services)
+            return GeneratedAction(.deploy, services)
         case 5:
             let others = GeneratedService.constraints.filter { $0 != services[index].constraint }
             services[index].constraint = random.pick(others)
-            return .deploy(services)
+            return GeneratedAction(.deploy, services)
         case 6...9:
             guard drained.count < 3 else { return nil }
             let node = random.pick((0..<5).filter { !drained.contains($0) })
             drained.append(node)
-            return random.pick([.drain(node), .safeDrain(node)])
-        case 10: return drained.popLast().map { .activate($0) }
+            return GeneratedAction(random.pick([.drainNow, .safeDrain]), node: node)
+        case 10: return drained.popLast().map { GeneratedAction(.activate, node: $0) }
         default:
             guard !hasChangedRole else { return nil }
             hasChangedRole = true
             // The third manager serves the test's connection, so it keeps its role.
-            return random.pick([.demote(0), .demote(1), .promote(3)])
+            return GeneratedAction(.role, node: random.pick([0, 1, 3]))
         }
     }
 
@@ -88,12 +80,15 @@ struct GeneratedScenario {
         switch random.pick(Array(0..<5)) {
         case 0 where services[index].runsImageCommand:
             services[index].defect = .crash
-            return [.image(services[index]), .rollback(services[index])]
+            return [
+                GeneratedAction(.release, [services[index]]),
+                GeneratedAction(.undo, [services[index]]),
+            ]
         case 1 where !services[index].isJob:
             services[index].defect = .failingHealthCheck
-            return [.deploy(services), .rollback(services[index])]
-        case 2: return [.rollback(services[index])]
-        default: return [.removeNode(4)]
+            return [GeneratedAction(.deploy, services), GeneratedAction(.undo, [services[index]])]
+        case 2: return [GeneratedAction(.undo, [services[index]])]
+        default: return [GeneratedAction(.removeNode, node: 4)]
         }
     }
 }

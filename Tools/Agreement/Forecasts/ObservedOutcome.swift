@@ -20,31 +20,30 @@ struct ObservedOutcome {
     /// Whether the cluster accepted the change.
     var isApplied: Bool {
         let node = after.node(named: target)
-        return switch action {
-        case .deploy, .scale, .image, .forceUpdate, .rollback: !changed.isEmpty
-        case .drain, .safeDrain: node?.availability == "drain"
+        return switch action.kind {
+        case .drainNow, .safeDrain: node?.availability == "drain"
         // After a refused safe drain, the node is already active.
         case .activate: isActive(in: after) && !isActive(in: before)
-        case .demote: node?.isManager == false
-        case .promote: node?.isManager == true
+        case .role: node?.isManager != before.node(named: target)?.isManager
         case .removeNode: node == nil
+        default: !changed.isEmpty
         }
     }
 
     /// Whether a command that waits must exit with 0, or `nil` if either result is right.
     var isSuccess: Bool? {
-        if case .activate = action { return isActive(in: after) }
+        if action.kind == .activate { return isActive(in: after) }
         guard isApplied else { return false }
-        switch action {
-        case .deploy, .scale, .image, .forceUpdate, .rollback:
-            guard changed.allSatisfy(hasConverged) else { return false }
-            // A deployment may also wait for the services that it did not change.
-            guard case .deploy = action else { return true }
-            return after.services.allSatisfy(hasConverged) ? true : nil
-        case .drain, .safeDrain:
+        switch action.kind {
+        case .drainNow, .safeDrain:
             let node = after.node(named: target)?.id
             return !after.tasks.contains { $0.node == node && $0.state == "running" }
-        case .activate, .demote, .promote, .removeNode: return true
+        case .role, .removeNode: return true
+        default:
+            guard changed.allSatisfy(hasConverged) else { return false }
+            // A deployment may also wait for the services that it did not change.
+            guard action.kind == .deploy else { return true }
+            return after.services.allSatisfy(hasConverged) ? true : nil
         }
     }
 
@@ -54,7 +53,7 @@ struct ObservedOutcome {
 
     private func hasConverged(_ service: ObservedCluster.Service) -> Bool {
         var finished = [nil, "completed"]
-        if case .rollback = action { finished.append("rollback_completed") }
+        if action.kind == .undo { finished.append("rollback_completed") }
         return after.hasAllReplicas(service) && finished.contains(service.update)
     }
 
