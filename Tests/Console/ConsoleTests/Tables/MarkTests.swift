@@ -99,12 +99,12 @@ struct MarkTests {
     @Test func `the button asks for consent if only a later row needs it`() throws {
         var live = try LiveCluster()
         try live.create("api", replicas: 1)
-        try live.create("db", replicas: 1) {
-            $0.task.container.mounts = [Mount(source: "data", target: "/data")]
-        }
+        try live.create("web", replicas: 3)
         live.run(.seconds(20))
-        live.command("services")
-        live.type("<space><space>s2")
+        try live.update("web") { $0.task.container.image = "plain:crash" }
+        live.run(.seconds(60))
+        let changes = try ["api", "web"].map { Change.scale(try live.service($0).id) }
+        _ = live.driver.model.ask(changes, input: "5", origin: nil)
         let dialog = try #require(live.driver.dialog)
         #expect(dialog.parts.map(\.contents.needsAcceptance) == [false, true])
         #expect(live.text.contains("[ Scale anyway ]"))
