@@ -2,7 +2,7 @@ import Foundation
 import JourneyKit
 import TerminalKit
 
-/// A user who attaches a console, and confirms a key's dialog without accepting any risk.
+/// Attaches a console, and confirms a key's dialog without accepting any risk.
 struct ConsoleUser {
     private let runner: StepRunner
     private let console: TerminalSession

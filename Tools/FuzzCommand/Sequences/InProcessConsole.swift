@@ -11,7 +11,7 @@ import SwarmStore
 @testable import Console
 @testable import ConsoleLoop
 
-/// A user who presses a key in a console of this process, and accepts no risk.
+/// Presses a key in a console of this process, and accepts no risk.
 struct InProcessConsole {
     /// How long the user keeps the console open, so that it can supervise the change.
     private static let watchTime = Duration.seconds(100)

@@ -48,7 +48,11 @@ extension SequencePlayer {
         let isRoutine =
             action.mustSucceed(on: stack) && before.isHealthy() && hasAllNodes && hasTarget
         // A failure is also false if the command has done its work.
-        let crashes = action.crashes || action == .resume && before.main?.tag == "crash"
+        // These wait for a paused update, and rightly report that it has failed.
+        let crashes =
+            action.crashes
+            || [.resume, .start].contains(action) && before.main?.tag == "crash"
+                && before.main?.spec.isPausedByOperator == true
         let isReached =
             swarm.writeCount != before.writeCount && !crashes && swarm.isHealthy()
             && step.waits

@@ -22,8 +22,10 @@ extension SequencePlayer {
             let result = try await run(SequenceStep(verb, "skep operations \(verb) \(name)"))
             // A resumed operation keeps its consent.
             if verb == "resume" { cause = step }
-            // A backup's file and a maintenance's command stay on the machine that has started them.
-            if result.code != 0, [.volumeBackup, .maintenance].contains(action) {
+            // A backup's file and a maintenance's command stay on the machine that has started them,
+            // and a release that has failed since is a new risk.
+            let mayFail = [.volumeBackup, .maintenance].contains(action) || !before.isHealthy()
+            if result.code != 0, mayFail {
                 _ = try await run(SequenceStep("cancel", "skep operations cancel \(name)"))
             }
         }
