@@ -220,7 +220,7 @@ extension DialogBuilder {
             String.init
         )
         var stops: [(node: Node, stopped: [Service])] = []
-        // Only a resumed maintenance goes on as far as its consent allows.
+        // Only a resumed maintenance continues as far as its consent allows.
         var accepted: [RiskAcceptance]?
         if words.contains(where: ["--resume", "resume"].contains) {
             guard var plan = MaintenanceRecord(in: store)?.plan else { return }
