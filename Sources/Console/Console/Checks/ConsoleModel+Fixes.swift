@@ -40,7 +40,7 @@ extension ConsoleModel {
             if rebalances.isRunning { return openText(.rebalance) }
             return ask(.rebalance(RebalancePlan(store, only: nil)))
         case .pull(let image):
-            if storage.memory.pull?.run.isOver == false { return openText(.storage(.pull)) }
+            if storage.memory.isPulling { return openText(.storage(.pull)) }
             return ask(.storage(.pull(try ImagePullRequest(image, for: nil, in: store))))
         case .start(let stack): return confirm(.start(stack: stack), origin: origin)
         case .prune(let node): return confirm(PruneNodes(node, volumes: []))

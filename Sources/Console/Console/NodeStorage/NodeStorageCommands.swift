@@ -28,7 +28,7 @@ enum NodeStorageCommands {
             arguments: [.image, .service],
             counts: 0...2
         ) { model, call throws(PromptError) in
-            if call.arguments.isEmpty || model.storage.memory.pull?.run.isOver == false {
+            if call.arguments.isEmpty || model.storage.memory.isPulling {
                 guard model.storage.memory.pull != nil else {
                     throw PromptError("usage: pull IMAGE [SERVICE]")
                 }

@@ -262,7 +262,7 @@ extension ConsoleModel {
     ///
     /// Nodes that have already started still finish.
     mutating func stopStorageWork() -> [ConsoleEffect] {
-        let isPulling = storage.memory.pull?.run.isOver == false
+        let isPulling = storage.memory.isPulling
         let id = isPulling ? storage.memory.pull?.operation : storage.memory.prune?.operation
         if isPulling { storage.memory.pull?.update = nil }
         return id.map { [.stopWork($0, awaitsStep: false)] } ?? []

@@ -59,9 +59,8 @@ struct StorageState: Sendable {
     /// The inputs of the last rendered disks page, used to avoid rendering it for every snapshot.
     var drawn: DrawnDisks?
 
-    var isAtWork: Bool {
-        pull?.run.isOver == false || prune?.phase == .working || prune?.phase == .asking
-    }
+    var isPulling: Bool { pull?.run.isOver == false }
+    var isAtWork: Bool { isPulling || prune?.phase == .working || prune?.phase == .asking }
 }
 
 /// The values that the disks page was last rendered from, used as its cache key.

@@ -8,6 +8,8 @@ package enum ReleaseOutcome: String, Hashable, Codable, Sendable {
     /// A later release replaced this release before it ran in every slot.
     case incomplete
     /// Swarm no longer lists any tasks of the release.
+    ///
+    /// A record has this for a release that has run, but can still begin to crash.
     case unknown
 
     /// Whether a rollback may choose a release with this outcome.
@@ -85,6 +87,9 @@ package struct Release: HistoryEntry, Hashable, Codable, Sendable {
     var followsGap: Bool?
     /// Set if the release began before ``startedAt``, because Swarm has removed its first tasks.
     var isStartLost: Bool?
+
+    /// Whether only Swarm's tasks can show that the release has run, and no stop has deleted them.
+    var wasNeverSeenRunning: Bool { outcome == .inProgress && spec.mode.replicas != 0 }
 
     /// Whether the service had no replicas when the release began, and none at its end.
     func wasAlwaysStopped(after previous: Release?) -> Bool {

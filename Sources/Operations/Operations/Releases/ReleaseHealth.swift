@@ -11,6 +11,8 @@ struct ReleaseHealth {
     ///
     /// Its lifetime includes the image pull and the health checks.
     private static let stableLifetime = Duration.seconds(300)
+    /// A task that the next release stops must have run this long to show anything.
+    private static let shortestRun = Duration.seconds(1)
 
     /// The number of slots that have had a task of the release.
     private(set) var slots = 0
@@ -23,6 +25,10 @@ struct ReleaseHealth {
     private(set) var hasOtherTasks = false
     /// Whether a slot still had an older task when the next release began.
     private(set) var hasMissedSlot = false
+    /// Whether the release had no time to run, or a slot lists only older tasks up to its end.
+    ///
+    /// Swarm forgets the oldest tasks first, so it cannot have forgotten one that ran in that slot.
+    private(set) var wasPassedOver = false
     private let workload: Workload
     private let store: Store
 
@@ -73,25 +79,32 @@ struct ReleaseHealth {
                 let isCurrent = status.map { $0.current.isDesired && belongs($0.current) } == true
                 count(tasks, isCurrent ? status : nil, monitor: monitor, now: now)
             }
-            guard let end,
-                let last = task(at: end, among: store.tasks(of: service.id, shownIn: slot))
-            else { continue }
-            if !belongs(last), last.meta.createdAt < (release.startedAt ?? end) {
+            guard let end else { continue }
+            let listed = store.tasks(of: service.id, shownIn: slot)
+            let placed = listed.filter { $0.meta.createdAt < end && $0.nodeID != nil }
+            guard let last = placed.max(by: { $0.meta.createdAt < $1.meta.createdAt }) else {
+                continue
+            }
+            let start = release.startedAt ?? end
+            if !belongs(last), last.meta.createdAt < start, !hasEnded(last, by: end) {
                 hasMissedSlot = true
             }
+            // A slot without a desired task was scaled away, which deletes its last task.
+            if listed.contains(where: \.isDesired),
+                !placed.contains(where: { belongs($0) && !hasEnded($0, by: start) })
+            {
+                wasPassedOver = true
+            }
+        }
+        if let start = release.startedAt, let end, (start..<start + Self.shortestRun).contains(end)
+        {
+            wasPassedOver = true
         }
     }
 
-    /// The newest task of a slot at that time, unless it had already ended.
-    private func task(at time: Moment, among tasks: some Sequence<SwarmTask>) -> SwarmTask? {
-        let earlier = tasks.filter { $0.meta.createdAt < time && $0.nodeID != nil }
-        guard let task = earlier.max(by: { $0.meta.createdAt < $1.meta.createdAt }) else {
-            return nil
-        }
-        let hadEnded =
-            task.isDead
-            ? store.endTime(of: task) <= time : !task.isDesired && task.meta.updatedAt <= time
-        return hadEnded ? nil : task
+    private func hasEnded(_ task: SwarmTask, by time: Moment) -> Bool {
+        if task.isDead { return store.endTime(of: task) <= time }
+        return !task.isDesired && task.meta.updatedAt <= time
     }
 
     /// `status` is given if the slot still has the release, whose old failures then do not count.
@@ -142,7 +155,7 @@ struct ReleaseHealth {
                 && end - task.meta.createdAt >= (isClean ? monitor : Self.stableLifetime)
         }
         let start = task.startTime
-        if task.state == .shutdown, crashes == 0, end - start >= .seconds(1) { return true }
+        if task.state == .shutdown, crashes == 0, end - start >= Self.shortestRun { return true }
         let isSuspect = isFailure(task) || crashes > 1
         return end - start >= (isSuspect ? max(monitor, Self.stableUptime) : monitor)
     }

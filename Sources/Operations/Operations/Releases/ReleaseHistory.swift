@@ -52,9 +52,10 @@ package struct ReleaseHistory: Sendable {
                     in: store,
                     now: now
                 )
-                let neverRan =
-                    release.wasAlwaysStopped(after: earlier[..<index].last) && health.slots == 0
-                    && !workload.exits
+                let hadNoChance =
+                    release.wasAlwaysStopped(after: earlier[..<index].last)
+                    || (health.wasPassedOver && release.wasNeverSeenRunning)
+                let neverRan = hadNoChance && health.slots == 0 && !workload.exits
                 earlier[index].outcome = neverRan ? .incomplete : Self.outcome(of: release, health)
             }
             earlier[index].spec = release.spec.adapted(to: service, networks: networks, in: store)
@@ -112,14 +113,17 @@ package struct ReleaseHistory: Sendable {
         return previousGood ?? current
     }
 
-    /// Finds the release that a canary recorded at its start, unless it has turned out to fail.
+    /// Whether the current release has replaced every task and runs, even if Swarm still monitors it.
+    var hasTakenOver: Bool { !isUnfinished && currentHealth.hasRunningTask }
+
+    /// Finds the release that a canary recorded at its start, unless it has turned out not to work.
     func release(_ stable: StableRelease) -> Release? {
         let candidates = releases.filter { $0.spec.task.container.image == stable.image }
         // The numbers change if the record is lost.
         let found =
             candidates.first { $0.number == stable.number }
             ?? candidates.last(where: releases.isGood)
-        return found?.outcome == .failed && found?.number != current.number
+        return found?.outcome.isGood == false && found?.number != current.number
             ? previousGood ?? found : found
     }
 

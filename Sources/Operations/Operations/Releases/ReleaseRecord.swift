@@ -79,9 +79,8 @@ package struct ReleaseRecord: Codable, Sendable {
         networks = names.isEmpty ? nil : Dictionary(names) { first, _ in first }
         let target = history.previousGood
         if !spec.isSameRelease(as: history.current.spec) {
-            let hasRun = !history.isUnfinished && history.currentHealth.hasRunningTask
-            if history.current.outcome == .inProgress, !hasRun {
-                releases[releases.count - 1].outcome = .incomplete
+            if history.current.outcome == .inProgress {
+                releases[releases.count - 1].outcome = history.hasTakenOver ? .unknown : .incomplete
             }
             let restored = (releases + [target].compactMap(\.self)).last {
                 isRollback && $0.spec.isSameRelease(as: spec)
@@ -171,7 +170,7 @@ package struct ReleaseRecord: Codable, Sendable {
         let stored = Self(of: service.id, in: store).flatMap { $0.next ?? $0.releases.last }
         if (stored?.number ?? 0) >= releases[last].number { return nil }
         // The outcome stays open, because the release can still begin to crash.
-        if releases[last].outcome == .succeeded { releases[last].outcome = .inProgress }
+        if releases[last].outcome == .succeeded { releases[last].outcome = .unknown }
     }
 
     /// The number to record for a restored release that has left the history.

@@ -206,6 +206,7 @@ struct ReleaseTimeline {
             release.startedAt = record?.writtenAt
             release.author = next.author
             release.canary = next.canary
+            if next.outcome == .succeeded { release.outcome = .unknown }
         }
         releases.append(release)
     }
