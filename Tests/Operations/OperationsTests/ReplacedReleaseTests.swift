@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import Operations
+import Stacks
 import SwarmModel
 import SwarmStore
 import Testing
@@ -21,8 +22,8 @@ struct ReplacedReleaseTests {
         cluster.run(.seconds(seconds))
     }
 
-    private func target(of name: String = "web") throws -> String {
-        try Rollback(of: cluster.service(name), in: cluster.store, now: cluster.now)
+    private func target() throws -> String {
+        try Rollback(of: cluster.service(), in: cluster.store, now: cluster.now)
             .spec.task.container.image
     }
 
@@ -55,21 +56,30 @@ struct ReplacedReleaseTests {
         #expect(try target() == "plain:2.0")
     }
 
-    @Test(arguments: ["1", nil])
-    mutating func `an undo returns to a working release that Swarm was still monitoring`(
-        steps: String?
+    @Test(arguments: [(true, "2"), (true, "3"), (false, "3")])
+    mutating func `a failed deployment returns to the releases that Swarm was still monitoring`(
+        isAtomic: Bool,
+        api: String
     ) throws {
-        func web(_ tag: Int) -> String {
-            "web: {image: plain:\(tag), deploy: {replicas: 3, update_config: {monitor: 40s}}}"
+        func stack(web: String, api: String) -> [String] {
+            let deploy = "{replicas: 3, update_config: {parallelism: 0, monitor: 120s}}"
+            return [
+                "web: {image: plain:\(web), deploy: \(deploy)}",
+                "api: {image: plain:\(api), deploy: \(deploy)}",
+            ]
         }
-        try cluster.deploy(web(1))
-        try cluster.skep(cluster.update("s_web") { $0.task.container.image = "plain:2" })
-        cluster.run(.seconds(20))
-        try #require(cluster.tags() == "222")
+        try cluster.deployWithDocker(cluster.request(stack(web: "1", api: "1")))
+        try cluster.deployWithDocker(cluster.request(stack(web: "2", api: "2")))
         try #require(try cluster.service("s_web").updateStatus?.state == .updating)
-        try cluster.deploy(web(3), steps: steps)
-        #expect(try target(of: "s_web") == "plain:2")
-        try cluster.undoStack()
-        #expect(cluster.tags() == "222")
+
+        var request = try cluster.request(
+            stack(web: "crash", api: api),
+            steps: isAtomic ? nil : "1,100%",
+            bake: isAtomic ? nil : 30
+        )
+        request.rollout.isAtomic = isAtomic
+        cluster.run(try cluster.deployment(of: request))
+        try cluster.superviseAll(60)
+        #expect([cluster.tags("web"), cluster.tags("api")] == ["222", "222"])
     }
 }

@@ -80,10 +80,7 @@ extension ServiceSpec {
         )
         state.role = canaryRole(replacing: service)
         state.deployment = deployment
-        let history = ReleaseHistory(of: service, in: store, now: now ?? store.now)
-        // An abort checks again, so a release in its monitor period can still turn out to work.
-        let isMonitored = history.current.outcome == .inProgress && history.hasTakenOver
-        let stable = isMonitored ? history.current : history.stable
+        let stable = ReleaseHistory(of: service, in: store, now: now ?? store.now).stable
         state.stable = StableRelease(number: stable.number, image: stable.spec.task.container.image)
         let total = service.spec.mode.replicas.map { Int(clamping: $0) } ?? 0
         return batch(state, replacing: service.spec, updated: 0, of: total)

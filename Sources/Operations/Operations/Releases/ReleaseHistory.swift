@@ -107,8 +107,11 @@ package struct ReleaseHistory: Sendable {
     }
 
     /// The release to return to if a rollout that starts now is aborted.
+    ///
+    /// A release that has taken over counts, because the stack's other services run with it.
     var stable: Release {
-        let isUnproven = (isUnfinished || hasNeverRun || isOpen) && current.restores == nil
+        let isStarting = isOpen && !hasTakenOver
+        let isUnproven = (isUnfinished || hasNeverRun || isStarting) && current.restores == nil
         guard current.outcome == .failed || isUnproven else { return current }
         return previousGood ?? current
     }
@@ -116,14 +119,14 @@ package struct ReleaseHistory: Sendable {
     /// Whether the current release has replaced every task and runs, even if Swarm still monitors it.
     var hasTakenOver: Bool { !isUnfinished && currentHealth.hasRunningTask }
 
-    /// Finds the release that a canary recorded at its start, unless it has turned out not to work.
+    /// Finds the release that a canary recorded at its start, unless it has turned out to fail.
     func release(_ stable: StableRelease) -> Release? {
         let candidates = releases.filter { $0.spec.task.container.image == stable.image }
         // The numbers change if the record is lost.
         let found =
             candidates.first { $0.number == stable.number }
             ?? candidates.last(where: releases.isGood)
-        return found?.outcome.isGood == false && found?.number != current.number
+        return found?.outcome == .failed && found?.number != current.number
             ? previousGood ?? found : found
     }
 

@@ -78,15 +78,6 @@ struct ServiceChange: Hashable, Sendable {
         }
     }
 
-    /// Takes the replaced release as the last good one, if it has since turned out to work.
-    mutating func noteOutcome(of replaced: Release) {
-        guard lastGood != before, replaced.outcome == .succeeded,
-            before?.isSameRelease(as: replaced.spec) == true
-        else { return }
-        lastGood = before
-        isUncertain = false
-    }
-
     /// Takes the last good spec from an earlier entry, because the service's history is lost.
     mutating func noteRecreation(after earlier: StackEntry) {
         guard let spec = earlier.specs?[name] else { return }

@@ -96,14 +96,7 @@ package struct StackLog: Sendable {
             entry.changes = changes(ofOldEntry: entry)
         }
         for (index, change) in entry.changes.enumerated() {
-            let sent = release(sentBy: change, in: entry)
-            entry.changes[index].release = sent?.number
-            // Only a record, which has the author, shows that the replaced release was no canary.
-            if let sent, sent.author != nil,
-                let replaced = histories[change.name]?.release(before: sent)
-            {
-                entry.changes[index].noteOutcome(of: replaced)
-            }
+            entry.changes[index].release = release(sentBy: change, in: entry)?.number
             guard change.before == nil, let previous = entries.last else { continue }
             entry.changes[index].noteRecreation(after: previous)
         }
