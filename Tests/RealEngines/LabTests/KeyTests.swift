@@ -8,8 +8,12 @@ extension LabTests {
     {
         let skep = try attach()
         try skep.agree(to: "lock on", "Enable")
-        try skep.see(try key("m1"))
+        try skep.see("SWMKEY")
+        let before = try key("m1")
+        try skep.see(before)
         try skep.agree(to: "rotate unlock-key", "Rotate")
+        try skep.seeNo(before)
+        try skep.see("SWMKEY")
         try skep.see(try key("m1"))
         // First a new console finds the manager locked. Then an attached console does.
         let other = try lockedConsole(on: "m3")
