@@ -56,6 +56,23 @@ struct ReplacedReleaseTests {
         #expect(try target() == "plain:2.0")
     }
 
+    @Test mutating func `a failed deployment passes over a release that runs in only some slots`()
+        throws
+    {
+        let deploy = "replicas: 3, update_config: {parallelism: 0}"
+        let onePerNode = "{constraints: [node.hostname == node2], max_replicas_per_node: 1}"
+        try cluster.deployWithDocker("web: {image: plain:1, deploy: {\(deploy)}}")
+        try cluster.deployWithDocker(
+            "web: {image: plain:2, deploy: {\(deploy), placement: \(onePerNode)}}"
+        )
+        try #require(cluster.tags() == "2")
+
+        var request = try cluster.request(["web: {image: plain:crash, deploy: {\(deploy)}}"])
+        request.rollout.isAtomic = true
+        cluster.run(try cluster.deployment(of: request))
+        #expect(try cluster.service("s_web").spec.task.container.image == "plain:1")
+    }
+
     @Test(arguments: [(true, "2"), (true, "3"), (false, "3")])
     mutating func `a failed deployment returns to the releases that Swarm was still monitoring`(
         isAtomic: Bool,

@@ -20,7 +20,7 @@ struct ReleaseHealth {
     private(set) var failingSlots = 0
     /// Whether a slot keeps failing, even if most others work.
     private(set) var hasCrashLoop = false
-    private(set) var hasRunningTask = false
+    private(set) var runningSlots = 0
     /// Whether tasks of another release are still meant to run.
     private(set) var hasOtherTasks = false
     /// Whether a slot still had an older task when the next release began.
@@ -32,6 +32,7 @@ struct ReleaseHealth {
     private let workload: Workload
     private let store: Store
 
+    var hasRunningTask: Bool { runningSlots > 0 }
     var isHealthy: Bool { stableSlots > failingSlots }
     var isFailing: Bool { failingSlots > 0 && !isHealthy }
     /// Whether every slot has shown if the release works there.
@@ -118,7 +119,7 @@ struct ReleaseHealth {
         // A rejected task has never started, so it does not count as a crash.
         let crashes = tasks.count { isFailure($0) && $0.state != .rejected }
         slots += 1
-        hasRunningTask = hasRunningTask || tasks.contains { $0.state == .running }
+        if tasks.contains(where: { $0.state == .running }) { runningSlots += 1 }
         let hasRecovered =
             status?.hasRecovered(for: monitor, now: now) ?? tasks.last.map {
                 store.hasOutlasted(tasks.filter(isFailure), $0)

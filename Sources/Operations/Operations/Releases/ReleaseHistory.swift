@@ -108,16 +108,16 @@ package struct ReleaseHistory: Sendable {
 
     /// The release to return to if a rollout that starts now is aborted.
     ///
-    /// A release that has taken over counts, because the stack's other services run with it.
+    /// One that runs in every slot counts even in its monitor period, because the stack's other
+    /// services run with it.
     var stable: Release {
-        let isStarting = isOpen && !hasTakenOver
+        let runsEverywhere =
+            currentHealth.hasRunningTask && currentHealth.runningSlots == currentHealth.slots
+        let isStarting = isOpen && !runsEverywhere
         let isUnproven = (isUnfinished || hasNeverRun || isStarting) && current.restores == nil
         guard current.outcome == .failed || isUnproven else { return current }
         return previousGood ?? current
     }
-
-    /// Whether the current release has replaced every task and runs, even if Swarm still monitors it.
-    var hasTakenOver: Bool { !isUnfinished && currentHealth.hasRunningTask }
 
     /// Finds the release that a canary recorded at its start, unless it has turned out to fail.
     func release(_ stable: StableRelease) -> Release? {

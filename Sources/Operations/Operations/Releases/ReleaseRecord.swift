@@ -80,7 +80,8 @@ package struct ReleaseRecord: Codable, Sendable {
         let target = history.previousGood
         if !spec.isSameRelease(as: history.current.spec) {
             if history.current.outcome == .inProgress {
-                releases[releases.count - 1].outcome = history.hasTakenOver ? .unknown : .incomplete
+                let hasRun = !history.isUnfinished && history.currentHealth.hasRunningTask
+                releases[releases.count - 1].outcome = hasRun ? .unknown : .incomplete
             }
             let restored = (releases + [target].compactMap(\.self)).last {
                 isRollback && $0.spec.isSameRelease(as: spec)
