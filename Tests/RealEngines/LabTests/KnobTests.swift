@@ -141,7 +141,6 @@ extension LabTests {
         try skep.nodesAgree("w2 down") { $0.contains("w2 down active") }
         try skep.command("rm node w2")
         try skep.see("type w2 to confirm")
-        try skep.terminal.type("w2")
         try skep.agree("Remove")
         try skep.seeNoRow("w2")
         #expect(lab.lines("m1", "node", "ls", "-q").count == 4)
