@@ -123,6 +123,10 @@ extension SequencePlayer {
             action == .undoStack
             ? releases.stackFault(from: old, to: new) : releases.fault(from: old, to: new)
         guard let fault else { return }
+        if case .badRelease(let name) = fault, almostWorking.contains("\(name):\(new[name] ?? "")")
+        {
+            return CheckTally.excuse(.rollbackToBadRelease, "it finished during the next action")
+        }
         if action == .undoStack, case .tooFar(let name, let skipped) = fault,
             let reason = failedBySwarm["\(name):\(skipped)"],
             releases.omitting(skipped, of: name).stackFault(from: old, to: new) == nil

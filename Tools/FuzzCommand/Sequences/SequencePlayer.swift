@@ -32,6 +32,8 @@ struct SequencePlayer: Sendable {
     var unfinished: Set<String> = []
     /// The releases that Swarm had paused, and that did not work when they were stopped.
     var stoppedWhileFailing: Set<String> = []
+    /// The releases that had replaced every old task and served, but were last seen with a replica starting.
+    private(set) var almostWorking: Set<String> = []
     /// The constraints in the user's stack file.
     private(set) var constraints: [String]
     /// Whether an excused harm has lost data, after which nothing is left to judge.
@@ -146,6 +148,10 @@ struct SequencePlayer: Sendable {
             swarm.works($0) && ($0.spec.update?.delay ?? .zero) < .seconds(3_600)
         }
         releases.observe(swarm.tags, working: good.map(\.name))
+        for service in swarm.services {
+            almostWorking.remove("\(service.name):\(service.tag)")
+            if swarm.almostWorks(service) { almostWorking.insert("\(service.name):\(service.tag)") }
+        }
         let states = swarm.services.map { service in
             let tasks = swarm.store.tasks(of: service.id).filter(\.isLive).map { task in
                 "\(task.slot):\(task.tag)@\(task.nodeID.flatMap { swarm.store.node($0) }?.displayName ?? "none")"

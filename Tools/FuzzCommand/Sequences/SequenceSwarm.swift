@@ -124,6 +124,14 @@ extension SequenceSwarm {
             && serving(service, for: time).count { $0.tag == service.tag } == service.replicas
     }
 
+    /// Whether an update has replaced every old task, and only its last new task has yet to serve.
+    func almostWorks(_ service: Service) -> Bool {
+        let desired = store.tasks(of: service.id).filter(\.isDesired)
+        let count = serving(service).count { $0.tag == service.tag }
+        return service.updateStatus?.state == .updating && count > 0
+            && count == service.replicas - 1 && desired.allSatisfy { $0.tag == service.tag }
+    }
+
     /// Whether every service has worked for some time, and has no unfinished update or temporary change.
     func isHealthy(for time: Duration = .zero) -> Bool {
         services.allSatisfy {
