@@ -55,7 +55,8 @@ struct ConsoleMoveTests {
 
         /// Lets the procedures run, and `step` pass in the cluster each time, until the screen has a text.
         mutating func see(_ text: String, step: Duration = .milliseconds(250)) async throws {
-            for _ in 0..<6_000 where !console.picture.text.contains(text) {
+            for _ in 0..<6_000 {
+                if console.picture.text.contains(text) { return }
                 try await Task.sleep(for: .milliseconds(5))
                 await session.host.skip(step)
                 await console.pass(.milliseconds(1))

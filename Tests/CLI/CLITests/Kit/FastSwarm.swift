@@ -88,7 +88,8 @@ struct FastSwarm {
     }
 
     func wait(until condition: (Store) -> Bool) async throws {
-        for _ in 0..<6_000 where !condition(await store) {
+        for _ in 0..<6_000 {
+            if condition(await store) { return }
             try await Task.sleep(for: .milliseconds(10))
         }
         try #require(condition(await store))
