@@ -47,6 +47,28 @@ struct ReplacedReleaseTests {
         #expect(try target() == good)
     }
 
+    @Test(arguments: [(0, 0, "plain:1.0"), (30, 20, "plain:1.0"), (30, 120, "plain:2.0")])
+    mutating func `a release is not good if it had no time to reach the slots that Swarm forgot`(
+        delay: Int,
+        seconds: Int,
+        good: String
+    ) throws {
+        try cluster.create(replicas: 3) {
+            $0.update = .standard
+            $0.update?.delay = .seconds(delay)
+        }
+        try cluster.skep(cluster.update { $0.task.container.image = "plain:2.0" })
+        cluster.run(.seconds(seconds))
+        try cluster.docker(
+            cluster.update { spec in
+                spec.task.container.image = "crash"
+                spec.update?.parallelism = 0
+            }
+        )
+        cluster.run(.seconds(120))
+        #expect(try target() == good)
+    }
+
     @Test mutating func `a release stays good after a stop has deleted its task`() throws {
         try cluster.create(replicas: 1)
         try release("2.0", waiting: 60)

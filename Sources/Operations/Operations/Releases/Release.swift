@@ -91,6 +91,15 @@ package struct Release: HistoryEntry, Hashable, Codable, Sendable {
     /// Whether only Swarm's tasks can show that the release has run, and no stop has deleted them.
     var wasNeverSeenRunning: Bool { outcome == .inProgress && spec.mode.replicas != 0 }
 
+    /// The time that Swarm waits between batches before the release reaches the last slot.
+    func delays(for slots: Int) -> Duration {
+        let update = (restores == nil ? spec.update : spec.rollback) ?? .standard
+        // The first release has no tasks to replace.
+        guard number > 1, update.parallelism > 0 else { return .zero }
+        // Outside numbers can be large enough to overflow a duration.
+        return update.delay * Int32(clamping: (slots - 1) / Int(clamping: update.parallelism))
+    }
+
     /// Whether the service had no replicas when the release began, and none at its end.
     func wasAlwaysStopped(after previous: Release?) -> Bool {
         (initialSettings?.replicas ?? previous?.spec.mode.replicas) == 0 && spec.mode.replicas == 0

@@ -23,12 +23,8 @@ struct ReleaseHealth {
     private(set) var runningSlots = 0
     /// Whether tasks of another release are still meant to run.
     private(set) var hasOtherTasks = false
-    /// Whether a slot still had an older task when the next release began.
+    /// Whether the next release began before this one had reached every slot.
     private(set) var hasMissedSlot = false
-    /// Whether the release had no time to run, or a slot lists only older tasks up to its end.
-    ///
-    /// Swarm forgets the oldest tasks first, so it cannot have forgotten one that ran in that slot.
-    private(set) var wasPassedOver = false
     private let workload: Workload
     private let store: Store
 
@@ -64,9 +60,11 @@ struct ReleaseHealth {
                 || task.nodeID.flatMap { store.node($0) }.map(constraints.allMatch) == true
         }
         let monitor = (release.spec.update ?? .standard).effectiveMonitor
-        for slot in store.shownSlots(of: service.id) {
+        let shown = store.shownSlots(of: service.id)
+        let listed = shown.map { Array(store.tasks(of: service.id, shownIn: $0)) }
+        for (slot, slotTasks) in zip(shown, listed) {
             var tasks: [SwarmTask] = []
-            for task in store.tasks(of: service.id, shownIn: slot) {
+            for task in slotTasks {
                 if !belongs(task) {
                     hasOtherTasks = hasOtherTasks || (task.isDesired && task.nodeID != nil)
                 } else if task.isLive
@@ -80,27 +78,38 @@ struct ReleaseHealth {
                 let isCurrent = status.map { $0.current.isDesired && belongs($0.current) } == true
                 count(tasks, isCurrent ? status : nil, monitor: monitor, now: now)
             }
-            guard let end else { continue }
-            let listed = store.tasks(of: service.id, shownIn: slot)
-            let placed = listed.filter { $0.meta.createdAt < end && $0.nodeID != nil }
+        }
+        if let end { hasMissedSlot = missedSlot(release, until: end, listed, belongs) }
+    }
+
+    /// `listed` has the tasks of each slot.
+    private func missedSlot(
+        _ release: Release,
+        until end: Moment,
+        _ listed: [[SwarmTask]],
+        _ belongs: (SwarmTask) -> Bool
+    ) -> Bool {
+        let start = release.startedAt ?? end
+        let isUnproven = release.wasNeverSeenRunning && !workload.exits
+        for tasks in listed {
+            let placed = tasks.filter { $0.meta.createdAt < end && $0.nodeID != nil }
             guard let last = placed.max(by: { $0.meta.createdAt < $1.meta.createdAt }) else {
                 continue
             }
-            let start = release.startedAt ?? end
-            if !belongs(last), last.meta.createdAt < start, !hasEnded(last, by: end) {
-                hasMissedSlot = true
-            }
+            if !belongs(last), last.meta.createdAt < start, !hasEnded(last, by: end) { return true }
+            // Swarm forgets the oldest tasks first, so it cannot have forgotten one that ran here.
             // A slot without a desired task was scaled away, which deletes its last task.
-            if listed.contains(where: \.isDesired),
+            if isUnproven, slots == 0, tasks.contains(where: \.isDesired),
                 !placed.contains(where: { belongs($0) && !hasEnded($0, by: start) })
             {
-                wasPassedOver = true
+                return true
             }
         }
-        if let start = release.startedAt, let end, (start..<start + Self.shortestRun).contains(end)
-        {
-            wasPassedOver = true
-        }
+        // A crash loop erases a slot's older tasks, and then only the time shows what has run.
+        let replicas = release.spec.mode.replicas.map { Int(clamping: $0) } ?? listed.count
+        guard isUnproven, slots < replicas, release.startedAt != nil, release.isStartLost != true
+        else { return false }
+        return start <= end && end - start < release.delays(for: replicas) + Self.shortestRun
     }
 
     private func hasEnded(_ task: SwarmTask, by time: Moment) -> Bool {

@@ -52,10 +52,8 @@ package struct ReleaseHistory: Sendable {
                     in: store,
                     now: now
                 )
-                let hadNoChance =
-                    release.wasAlwaysStopped(after: earlier[..<index].last)
-                    || (health.wasPassedOver && release.wasNeverSeenRunning)
-                let neverRan = hadNoChance && health.slots == 0 && !workload.exits
+                let wasStopped = release.wasAlwaysStopped(after: earlier[..<index].last)
+                let neverRan = wasStopped && health.slots == 0 && !workload.exits
                 earlier[index].outcome = neverRan ? .incomplete : Self.outcome(of: release, health)
             }
             earlier[index].spec = release.spec.adapted(to: service, networks: networks, in: store)
