@@ -9,7 +9,7 @@ import SwarmStore
 import UndoKit
 
 struct SequenceViolation: Error, Sendable {
-    /// The kind of violation, as the list of expected failures names it.
+    /// The kind of violation, by which a run groups its findings.
     let signature: String
     let sequence: ActionSequence
     let detail: String

@@ -12,7 +12,7 @@ struct SequenceRun: Sendable {
 
     let length: Int
     var flaw: OperationFlaw?
-    /// The shortest sequence for each kind of violation that skep is known to have.
+    /// The sequence of each known violation, by its entry.
     let expected: [String: ActionSequence]
 
     /// Reads lines such as `G1 second-writer by start in database: SEQUENCE`, and skips comments.
@@ -23,7 +23,7 @@ struct SequenceRun: Sendable {
             guard parts.count == 2 else {
                 throw ProgramError("expected \"SIGNATURE: SEQUENCE\": \(line)")
             }
-            list[parts[0]] = try ActionSequence(parts[1])
+            list[String(line)] = try ActionSequence(parts[1])
         }
         return list
     }
@@ -37,7 +37,7 @@ struct SequenceRun: Sendable {
             print(summary(of: violation))
         }
         print(CheckTally.report)
-        return violations.allSatisfy { expected[$0.signature] != nil }
+        return violations.allSatisfy(isExpected)
     }
 
     /// Plays every continuation of the beginnings, and returns whether they passed.
@@ -60,29 +60,26 @@ struct SequenceRun: Sendable {
 
         let count = outcomes.map(\.count).reduce(0, +)
         let violations = outcomes.flatMap(\.violations)
-        let kinds = Dictionary(grouping: violations, by: \.signature).sorted { $0.key < $1.key }
-        for (_, found) in kinds {
+        for violation in violations where isExpected(violation) { print(summary(of: violation)) }
+        let kinds = Dictionary(grouping: violations.filter { !isExpected($0) }, by: \.signature)
+        for (_, found) in kinds.sorted(by: { $0.key < $1.key }) {
             guard let shortest = found.min(by: { $0.sequence.rank < $1.sequence.rank }) else {
                 continue
             }
             print("\(summary(of: shortest)) (\(found.count) sequences)")
         }
         var staleCount = 0
-        for (signature, sequence) in expected.sorted(by: { $0.key < $1.key }) {
-            if try await replay(sequence).violations.contains(where: { $0.signature == signature })
-            {
+        for (entry, sequence) in expected.sorted(by: { $0.key < $1.key }) {
+            if try await replay(sequence).violations.contains(where: { $0.entry == entry }) {
                 continue
             }
-            print(
-                "FAILED: \"\(signature): \(sequence)\" no longer fails. Remove it from the expected failures."
-            )
+            print("FAILED: \"\(entry)\" no longer fails. Remove it from the expected failures.")
             staleCount += 1
         }
-        let unexpected = kinds.count { expected[$0.key] == nil }
         print(
-            "Sequences: \(count) of up to \(length) actions. Kinds of violation: \(kinds.count), unexpected: \(unexpected)."
+            "Sequences: \(count) of up to \(length) actions. Kinds of unexpected violation: \(kinds.count)."
         )
-        return unexpected == 0 && staleCount == 0
+        return kinds.isEmpty && staleCount == 0
     }
 
     /// Plants each bug, and returns whether its sequence fails with it and passes without it.
@@ -101,9 +98,14 @@ struct SequenceRun: Sendable {
         return hasPassed
     }
 
+    /// An entry excuses only its own sequence, so that it cannot hide other bugs of its kind.
+    private func isExpected(_ violation: SequenceViolation) -> Bool {
+        expected[violation.entry] != nil
+    }
+
     private func summary(of violation: SequenceViolation) -> String {
-        let verdict = expected[violation.signature] == nil ? "FAILED" : "Expected failure"
-        return "\(verdict) \(violation.signature): \(violation.sequence)\n    \(violation.detail)"
+        let verdict = isExpected(violation) ? "Expected failure" : "FAILED"
+        return "\(verdict) \(violation.entry)\n    \(violation.detail)"
     }
 
     private func replay(_ sequence: ActionSequence) async throws -> (
@@ -216,6 +218,11 @@ struct SequenceRun: Sendable {
         await engines.close()
         return value
     }
+}
+
+extension SequenceViolation {
+    /// The line that lists this violation as an expected failure.
+    fileprivate var entry: String { "\(signature): \(sequence)" }
 }
 
 extension ActionSequence {
