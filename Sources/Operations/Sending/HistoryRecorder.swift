@@ -132,6 +132,7 @@ package actor HistoryRecorder {
         guard let session, entry != nil, entry?.result == nil else { return nil }
         let snapshot = await session.snapshot()
         meter.observe(snapshot)
+        if result != .done { meter.continueCrashLoops(in: snapshot) }
         let claims = result == .done ? [] : Claim.all(in: snapshot.store, now: snapshot.now)
         let left = claims.first { $0.concerns(entry?.subjects ?? [], in: snapshot.store) }
         entry?.result = result

@@ -112,6 +112,37 @@ import UncheckedWrites
         }
     }
 
+    @Test(arguments: [("plain:crash", true), ("plain:2", false)])
+    func `a failed change leaves a service down at every moment of a crash loop`(
+        image: String,
+        isLeftDown: Bool
+    ) async throws {
+        let session = try await FastSwarm.open(clock: ClockState(isPaused: true))
+        let swarm = FastSwarm(session: session)
+        try await swarm.create("web", image: "plain:1")
+        var meter = DowntimeMeter()
+        for image in ["plain:crash", image] {
+            let service = try #require(await swarm.store.service(named: "web"))
+            var spec = service.spec
+            spec.task.container.image = image
+            meter.include(service.updating(to: spec), in: await session.snapshot())
+            _ = try await session.perform(service.updating(to: spec))
+            await session.host.skip(.seconds(12))
+        }
+        var seenServing = false
+        for _ in 0..<30 {
+            await session.host.skip(.milliseconds(500))
+            let snapshot = await session.snapshot()
+            meter.observe(snapshot)
+            var ended = meter
+            ended.continueCrashLoops(in: snapshot)
+            #expect(ended.downtime.map { $0.since != nil } == [isLeftDown])
+            if snapshot.store.allTasks.contains(where: \.isServing) { seenServing = true }
+        }
+        #expect(seenServing)
+        await session.close()
+    }
+
     @Test func `an interrupted retirement leads back to retire, also after its step`() async throws
     {
         try await FastSwarm.play { swarm in

@@ -66,5 +66,6 @@ package struct Downtime: Hashable, Codable, Sendable {
     /// The end of an outage whose start skep has not seen.
     package internal(set) var until: WallTime?
 
+    var isEmpty: Bool { self == Downtime(service: service) }
     var times: [WallTime] { [since, until].compactMap(\.self) }
 }

@@ -76,7 +76,7 @@ package struct DowntimeMeter: Sendable {
         watches.values.filter { $0.isAffected || $0.awaitsNode && $0.downtime.since == nil }.map(
             \.downtime
         )
-        .filter { $0 != Downtime(service: $0.service) }
+        .filter { !$0.isEmpty }
         .sorted { $0.service < $1.service }
     }
 
@@ -106,6 +106,23 @@ package struct DowntimeMeter: Sendable {
         for (id, watch) in watches {
             // The user has asked for a removal, so it is no outage.
             watches[id] = snapshot.store.service(id).map { advanced(watch, of: $0, to: snapshot) }
+        }
+    }
+
+    /// Continues an outage that only a crash loop's latest tasks have ended.
+    ///
+    /// A change that has not succeeded can end while such a task runs.
+    package mutating func continueCrashLoops(in snapshot: ClusterSnapshot) {
+        let recently = snapshot.now - Self.longestCrashingTask
+        for (id, watch) in watches where !watch.downtime.isEmpty {
+            let tasks = snapshot.store.tasks(of: id)
+            let crashed = tasks.filter { $0.hasFailed && $0.meta.updatedAt > recently }
+            let serving = tasks.filter(\.isServing)
+            let isLooping = serving.allSatisfy { task in
+                task.meta.createdAt > recently && crashed.contains { $0.spec == task.spec }
+            }
+            guard isLooping, let start = serving.map(\.meta.updatedAt).min() else { continue }
+            watches[id]?.downtime.since = snapshot.wallTime(of: start)
         }
     }
 
