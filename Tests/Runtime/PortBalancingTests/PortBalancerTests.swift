@@ -96,7 +96,8 @@ import Testing
         #expect(message.hasPrefix("port \(port) is in use by "))
         #expect(message.hasSuffix("(pid \(process))"))
         try await holder.leave()
-        #expect(await states.next() == .open)
+        // If the holder leaves during an attempt, the port is refused once more, without a name.
+        #expect(await test.states.contains(.open))
         #expect(try await TestClient.ask(port, "") == "a")
         await test.balancer.close()
     }
