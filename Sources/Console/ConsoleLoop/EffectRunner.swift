@@ -154,7 +154,7 @@ struct EffectRunner {
         case .send(let write, let id): send(as: id, in: &group) { .success(write) }
         case .createFromFile(let kind, let name, let path, let id):
             send(as: id, in: &group) { [environment] in
-                environment.read(path).map { .creation(kind.creation(of: name, data: $0)) }
+                environment.read(path).map { .creation(kind, name: name, data: $0) }
             }
         case .unlock(let key, let id):
             respond(id, in: &group) { session throws(EngineError) in

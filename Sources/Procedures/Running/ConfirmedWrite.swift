@@ -14,7 +14,7 @@ import Synchronization
 package enum ConfirmedWrite: Hashable, Sendable {
     /// `rollbacks` has the specs that the whole plan returns to, so that a canary is never aborted in part.
     case command(AdmittedCommand, RequestOptions, rollbacks: [ServiceSpec])
-    case creation(ClusterCommand)
+    case creation(FileObjectKind, name: String, data: [UInt8])
     case editedSpec(ObjectReference, version: UInt64, SpecEdit)
 
     /// Sends the write and passes on the response, and then follows its effect for the history.
@@ -108,7 +108,8 @@ package enum ConfirmedWrite: Hashable, Sendable {
             )
             outcome.warnings += warnings
             return outcome
-        case .creation(let command): return try await session.submit(command)
+        case .creation(let kind, let name, let data):
+            return try await session.submit(kind.creation(of: name, data: data))
         case .editedSpec(let reference, let version, let edit):
             return try await session.changeSpecRecorded(of: reference, version: version, by: edit)
         }

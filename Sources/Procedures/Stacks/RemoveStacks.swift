@@ -65,11 +65,8 @@ package struct RemoveStacks: Procedure, Hashable {
             if context.isDryRun { progress.note(StackEvent.nothingFound(name).line) }
             return true
         }
-        let plan = try ChangePlan(
-            cluster.store.services(of: .stack(name)).map { .removeService($0.id) },
-            by: Requester(accepting: context.accepted),
-            in: cluster.snapshot
-        ).checked()
+        let plan = try DirectRequest.remove(.stack(name))
+            .plan(in: cluster.snapshot, accepting: context.accepted).checked()
         for line in text.lines { progress.note("\(name): \(line.english)") }
         progress.note("\(name): Volumes are kept.")
         let forecast =

@@ -92,6 +92,15 @@ import Testing
         }
     }
 
+    /// `Procedures` sends only planned commands, so whoever makes a plan decides what is sent.
+    @Test(arguments: ["CLI", "Console", "ConsoleLoop"])
+    func `a front end plans no commands but those that the user has typed`(target: String) throws {
+        for (file, text) in try TidyTests.sources(of: target) {
+            let plans = text.matches(of: #/ChangePlan\(\s*+(?!using:|in:).*/#).map(\.output)
+            #expect(plans.allSatisfy { $0.contains("by: .verbatim") }, "\(file): \(plans)")
+        }
+    }
+
     /// Only the console and the modules that run or configure it may use its model.
     @Test func `nothing below the front ends imports Console`() throws {
         let found = try TidyTests.targets().filter { target in

@@ -211,9 +211,9 @@ extension ConsoleModel {
         return id
     }
 
-    /// Admits a command that needs no confirmation, such as a simulated request.
-    func admitted(_ command: ClusterCommand) -> [AdmittedCommand] {
-        cluster.flatMap { try? ChangePlan([command], in: $0.snapshot).admitted() } ?? []
+    /// Admits a request that needs no confirmation, such as simulated traffic.
+    func admitted(_ request: DirectRequest) -> [AdmittedCommand] {
+        cluster.flatMap { try? request.plan(in: $0.snapshot).admitted() } ?? []
     }
 
     /// Starts a command that needs no confirmation.

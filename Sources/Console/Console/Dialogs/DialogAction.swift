@@ -47,9 +47,3 @@ extension DialogAction {
         self.init { $0.begin(call, origin: $1.dialog.origin) }
     }
 }
-
-extension DialogBuilder {
-    func sending(_ commands: [ClusterCommand]) -> DialogAction? {
-        DialogAction(sending: ChangePlan(commands, in: cluster.snapshot))
-    }
-}

@@ -135,6 +135,13 @@ extension DialogBuilder {
         NodeRequest(kind, of: node.id).plan(in: cluster.snapshot, inventories: cluster.inventories)
     }
 
+    func plan(_ request: DirectRequest) -> ChangePlan { request.plan(in: cluster.snapshot) }
+
+    /// Plans commands as the user has written them.
+    func plan(typed commands: [ClusterCommand]) -> ChangePlan {
+        ChangePlan(commands, by: .verbatim, in: cluster.snapshot)
+    }
+
     /// Returns the contents that describe a plan.
     func contents(_ title: LocalizedText, verb: LocalizedText, _ plan: ChangePlan) -> DialogContent
     {

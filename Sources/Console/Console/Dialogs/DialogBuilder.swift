@@ -74,7 +74,7 @@ struct DialogBuilder {
         case .rebalance(let plan): rebalanceContents(plan)
         case .role(let id, let role): node(id) { roleContents($0, role) }
         case .nodeLabels(let id): node(id) { labelContents($0, input: input) }
-        case .removeNode(let id): node(id) { removeContents($0, force: $0.status.state == .ready) }
+        case .removeNode(let id): node(id) { removeContents($0) }
         case .addNode(let role, let zone): addContents(role, zone: zone, name: input)
         case .leave(let id): node(id) { leaveContents($0) }
         case .forceNewCluster(let id): node(id) { forceContents($0) }

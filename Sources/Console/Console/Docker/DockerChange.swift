@@ -120,10 +120,10 @@ extension DialogBuilder {
     /// Without an equivalent key, the dialog lists the planned changes.
     func dockerContents(_ change: DockerChange) -> DialogContent {
         var contents: DialogContent
-        if change.commands.count == 1, case .removeNode(let id, let force) = change.commands[0],
+        if change.commands.count == 1, case .removeNode(let id, _) = change.commands[0],
             let node = store.node(id)
         {
-            contents = removeContents(node, force: force)
+            contents = removeContents(node, typed: change.commands[0])
         } else if let same = change.byKey(in: store) {
             contents = ownContents(of: same, input: "")
             if case .deployStack(_, let plan) = change.question {
@@ -138,14 +138,9 @@ extension DialogBuilder {
         if case .changes = change.question, let action = contents.action {
             // Only a key's request has a subject, and it has already checked the same change.
             let request = action.plan.flatMap { $0.draft.subject.isEmpty ? nil : $0 }
-            let typed = ChangePlan(
-                change.commands,
-                by: .verbatim,
-                in: cluster.snapshot
-            )
             // The command line sends its own commands, once `agree(to:)` has confirmed them.
             contents.action = DialogAction(
-                plan: request ?? typed,
+                plan: request ?? plan(typed: change.commands),
                 forecast: ForecastPlan(change.commands),
                 isVerbatim: true
             ) { _, _ in [] }
@@ -191,7 +186,7 @@ extension DialogBuilder {
         if plan.awaitsServices {
             contents.addLine("Press z on the service to watch the rollout.", .dim)
         }
-        contents.action = sending(Array(plan.commands.prefix(1)))
+        contents.use(self.plan(typed: Array(plan.commands.prefix(1))))
         return contents
     }
 }

@@ -13,7 +13,7 @@ extension DialogBuilder {
         let links = LinkStatus(cluster.snapshot.topology)
         let faults = plan.faults(over: links)
         var contents = DialogContent(title: title(of: plan), docker: "", verb: verb(of: plan))
-        contents.action = sending(faults.map { .fault($0) })
+        contents.use(self.plan(.faults(faults)))
         describe(plan, links, into: &contents)
         reportTool(plan, into: &contents)
         return contents

@@ -34,7 +34,10 @@ extension DialogBuilder {
         return contents
     }
 
-    func removeContents(_ node: Node, force: Bool) -> DialogContent {
+    /// Pass `typed` if the user has written the command.
+    func removeContents(_ node: Node, typed: ClusterCommand? = nil) -> DialogContent {
+        let removal = plan(.remove(.node(node.id)))
+        let force = (typed ?? removal.commands.first) == .removeNode(node.id, force: true)
         var contents = DialogContent(
             title: "Remove node \(node.displayName)",
             docker: force
@@ -44,10 +47,8 @@ extension DialogBuilder {
         )
         contents.isDestructive = true
         contents.confirmName = node.displayName
-        contents.action = sending([.removeNode(node.id, force: force)])
+        contents.use(removal)
         if node.manager != nil {
-            contents.rejection =
-                "demote the node first: a manager cannot be removed, even with --force"
             if node.spec.role == .manager, node.status.state != .ready {
                 contents.confirmName = nil
                 contents.offers = [
@@ -119,7 +120,7 @@ extension DialogBuilder {
         } else {
             contents.addLine("The node is the first in zone \(zone).", .dim)
         }
-        contents.action = sending([.addNode(NewNode(hostname: trimmed, role: role, zone: zone))])
+        contents.use(plan(.addNode(NewNode(hostname: trimmed, role: role, zone: zone))))
         return contents
     }
 

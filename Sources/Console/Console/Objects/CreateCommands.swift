@@ -65,10 +65,7 @@ extension DialogBuilder {
         contents.addLine(
             "Creates an overlay network with a subnet from the cluster's address pool."
         )
-        if let rejection = NameRules.rejection(ofObjectName: name) {
-            contents.rejection = LocalizedText(rejection.message)
-        }
-        contents.action = sending([.createNetwork(NetworkSpec(name: name))])
+        contents.use(plan(.createNetwork(name)))
         return contents
     }
 }

@@ -20,7 +20,7 @@ extension DialogBuilder {
         )
         contents.isDestructive = true
         contents.confirmName = name
-        contents.action = Self.removal(of: reference).flatMap { sending([$0]) }
+        contents.use(plan(.remove(reference)))
         let users = cluster.usage.users(of: reference).compactMap { store.service($0)?.name }
         if !users.isEmpty { contents.rejection = "in use by \(Amount.list(users))" }
         switch reference {
@@ -71,15 +71,5 @@ extension DialogBuilder {
         contents.action = DialogAction(
             .prune(PrunePlan(removing: name, on: node, cluster.held.nodes[node]))
         )
-    }
-
-    private static func removal(of reference: ObjectReference) -> ClusterCommand? {
-        switch reference {
-        case .network(let id): .removeNetwork(id)
-        case .secret(let id): .removeSecret(id)
-        case .config(let id): .removeConfig(id)
-        case .volume(let name, let node): .removeVolume(name: name, node: node, force: false)
-        case .node, .service, .task, .stack, .image, .container: nil
-        }
     }
 }

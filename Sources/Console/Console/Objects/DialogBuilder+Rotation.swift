@@ -69,9 +69,7 @@ extension DialogBuilder {
     }
 
     private func action(of rotation: DataRotation, updating users: [Service]) -> DialogAction {
-        // Any valid ID shows that the rotation changes the task template.
-        let id = String(repeating: "0", count: 25)
-        let plan = ChangePlan(users.map { rotation.update(of: $0, to: id) }, in: cluster.snapshot)
+        let plan = rotation.plan(updating: users, in: cluster.snapshot)
         var rotation = rotation
         rotation.accepted = plan.refusals.map(\.override)
         return DialogAction(

@@ -101,7 +101,7 @@ extension DialogBuilder {
             docker: "docker service rollback \(service.name)",
             verb: "Roll back"
         )
-        contents.action = sending([.rollbackService(service.id, version: service.meta.version)])
+        contents.use(plan(typed: [.rollbackService(service.id, version: service.meta.version)]))
         guard let previous = service.previousSpec else {
             contents.rejection =
                 "no previous spec: the service was never updated, or was rolled back automatically"

@@ -164,7 +164,7 @@ extension DialogBuilder {
         )
         contents.isDestructive = true
         contents.confirmName = service.name
-        contents.action = sending([.removeService(service.id)])
+        contents.use(plan(.remove(.service(service.id))))
         let reading = ReplicaCounts(of: service, in: store)
         let count = Amount.count(reading.tally.live, "task")
         contents.addLine(

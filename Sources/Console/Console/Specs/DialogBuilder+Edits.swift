@@ -43,9 +43,7 @@ extension DialogBuilder {
         }
         let command = edit.command(for: reference, version: version, in: store)
         contents.action = DialogAction(
-            plan: command.map {
-                ChangePlan([$0], by: .verbatim, in: cluster.snapshot)
-            },
+            plan: command.map { plan(typed: [$0]) },
             forecast: command.map { ForecastPlan([$0]) } ?? .without(.unreadable),
             isVerbatim: true
         ) { [.send(.editedSpec(reference, version: version, edit), $0.record($1))] }

@@ -86,11 +86,11 @@ extension DialogBuilder {
         )
         contents.isDestructive = true
         contents.confirmName = name
-        let removals = store.services(of: .stack(name)).map { ClusterCommand.removeService($0.id) }
+        let removal = plan(.remove(.stack(name)))
         contents.action = DialogAction(
             RemoveStacks(previewed: name),
-            plan: ChangePlan(removals, in: cluster.snapshot),
-            forecast: ForecastPlan(removals)
+            plan: removal,
+            forecast: ForecastPlan(removal.commands)
         )
         for line in text.lines { contents.addLine(line) }
         for line in text.kept { contents.warn(line) }

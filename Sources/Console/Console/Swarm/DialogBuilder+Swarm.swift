@@ -19,7 +19,7 @@ extension DialogBuilder {
             "New nodes need the new token to join as a \(word: role.rawValue)."
         )
         contents.addLine("Nodes that have already joined are not affected.", .dim)
-        contents.action = sending([.rotateJoinToken(role)])
+        contents.use(plan(.rotateJoinToken(role)))
         return contents
     }
 
@@ -30,10 +30,8 @@ extension DialogBuilder {
             verb: "Rotate"
         )
         contents.addLine("Restarted managers need the new key. The old key stops working.")
-        if !store.cluster.spec.locksManagers {
-            contents.rejection = "autolock is disabled; enable it first with :lock on"
-        }
-        contents.action = showingNewKey(after: .rotateUnlockKey)
+        contents.use(plan(.rotateUnlockKey))
+        contents.action = contents.action.map(showingNewKey)
         return contents
     }
 
@@ -53,18 +51,13 @@ extension DialogBuilder {
                 : "A restarted manager rejoins the swarm automatically."
         )
         if isOn { contents.addLine("Running managers are not affected.", .dim) }
-        if store.cluster.spec.locksManagers == isOn {
-            contents.rejection =
-                isOn ? "autolock is already enabled" : "autolock is already disabled"
-        }
-        let command = store.cluster.settingAutolock(isOn)
-        contents.action = isOn ? showingNewKey(after: command) : sending([command])
+        contents.use(plan(.autolock(isOn)))
+        if isOn { contents.action = contents.action.map(showingNewKey) }
         return contents
     }
 
     /// Only a running manager can print the key that a restarted one needs.
-    private func showingNewKey(after command: ClusterCommand) -> DialogAction? {
-        guard let action = sending([command]) else { return nil }
+    private func showingNewKey(after action: DialogAction) -> DialogAction {
         let page = TextPage.Content.unlockKey(outdated: store.cluster.unlockKey ?? "")
         return DialogAction(plan: action.plan, forecast: action.forecast) { model, confirmation in
             action.perform(&model, confirmation) + model.openText(page)
@@ -78,8 +71,7 @@ extension DialogBuilder {
             verb: "Unlock"
         )
         contents.addLine("If the key is correct, the manager rejoins the quorum.")
-        if node.manager == nil { contents.rejection = "the node is not a manager" }
-        contents.action = sending([.unlockSwarm(node.id, key: key)])
+        contents.use(plan(.unlock(node, key: key)))
         return contents
     }
 
@@ -101,7 +93,7 @@ extension DialogBuilder {
                 .dim
             )
         }
-        contents.action = sending([.leaveSwarm(node.id, force: isManager)])
+        contents.use(plan(.leave(node)))
         return contents
     }
 
@@ -117,11 +109,10 @@ extension DialogBuilder {
             "This manager drops the other managers and becomes the only manager. It keeps its copy of the cluster state."
         )
         contents.warn("do not let any other manager return with its old state")
-        if node.manager == nil { contents.rejection = "the node is not a manager" }
         if cluster.snapshot.managers.hasQuorum {
             contents.warn("the swarm still has a quorum, so this is not necessary")
         }
-        contents.action = sending([.forceNewCluster(node.id)])
+        contents.use(plan(.forceNewCluster(node)))
         return contents
     }
 }

@@ -17,11 +17,8 @@ extension DialogBuilder {
             docker: removal.noting("on \(node)"),
             verb: "Kill"
         )
-        contents.action = sending([.removeContainer(id)])
-        guard task.isLive, task.state >= .starting else {
-            contents.rejection = "the task has no running container (state: \(task.state.word))"
-            return contents
-        }
+        contents.use(plan(.remove(.task(id))))
+        guard contents.rejection == nil else { return contents }
         contents.warn(
             "The container on \(node) is killed immediately, without a graceful shutdown."
         )

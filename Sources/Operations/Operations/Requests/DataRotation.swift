@@ -1,4 +1,5 @@
 import Basics
+package import ClusterSession
 import Localization
 package import SwarmModel
 package import SwarmStore
@@ -148,6 +149,13 @@ package struct DataRotation: Hashable, Sendable {
             labels: labels(in: store),
             templating: templating(in: store)
         )
+    }
+
+    /// Plans the updates before the new object exists.
+    package func plan(updating users: [Service], in snapshot: ClusterSnapshot) -> ChangePlan {
+        // Any valid ID shows that the rotation changes the task template.
+        let id = String(repeating: "0", count: 25)
+        return ChangePlan(users.map { update(of: $0, to: id) }, in: snapshot)
     }
 
     /// Returns the command that switches a service to the new object.
