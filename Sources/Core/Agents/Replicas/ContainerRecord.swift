@@ -13,6 +13,7 @@ struct ContainerRecord: Sendable {
 
     private struct Exit: Sendable {
         let created: Moment
+        let slot: TaskSlot
         let time: Duration
         let code: Int32
         let isUnhealthy: Bool
@@ -69,7 +70,15 @@ struct ContainerRecord: Sendable {
             // An engine reports only a task's latest state, so its start may not have been seen.
             let began = running ?? task.milestones.starting ?? allowed + Self.unseenStep
             let time = max(Self.unseenStep, ended - began)
-            exits.append(Exit(created: created, time: time, code: code, isUnhealthy: isUnhealthy))
+            exits.append(
+                Exit(
+                    created: created,
+                    slot: task.slotKey,
+                    time: time,
+                    code: code,
+                    isUnhealthy: isUnhealthy
+                )
+            )
         case .shutdown:
             // The task was stopped, so it ran at least until then.
             guard let running else { return }
@@ -95,8 +104,10 @@ struct ContainerRecord: Sendable {
             longestRun < usual * 2 + .seconds(5)
         else { return }
         // A single exit may be an accident, or the result of `docker kill`.
-        let isAccident = isRunning || (last.code == Agents.killed && !last.isUnhealthy)
-        guard recent.count > 1 || !isAccident else { return }
+        let isKilled = last.code == Agents.killed && !last.isUnhealthy
+        guard recent.count > 1 || !(isRunning || isKilled) else { return }
+        // So may a kill in each of several slots, unless the replacement was killed too.
+        if isKilled, isRunning, Set(recent.map(\.slot)).count == recent.count { return }
         guard last.isUnhealthy else {
             profile.exits = [ExitRule(after: DurationRange(usual), code: last.code)]
             return

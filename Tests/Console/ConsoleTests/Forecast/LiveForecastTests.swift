@@ -1,6 +1,7 @@
 import Basics
 import ClusterSession
 import SwarmModel
+import SwarmStore
 import Testing
 
 @testable import Console
@@ -53,6 +54,22 @@ struct LiveForecastTests {
         live.run(.seconds(20))
         live.command("scale app 2")
         #expect(live.details.contains(message))
+    }
+
+    @Test func `a kill in each of two slots is no crash loop`() throws {
+        var live = try LiveCluster()
+        live.attachToEngine()
+        try live.create("web", replicas: 3)
+        live.run(.seconds(60))
+        for slot in 1...2 {
+            live.command("kill web.\(slot)")
+            live.type("<enter>")
+            live.run(.seconds(10))
+        }
+        #expect(live.store.allTasks.count(where: \.hasFailed) == 2)
+        live.command("kill web.3")
+        #expect(live.details.contains("web.3"))
+        #expect(!live.details.contains("No such container"))
     }
 
     @Test(arguments: [1, 3])
