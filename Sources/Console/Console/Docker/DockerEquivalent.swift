@@ -62,6 +62,9 @@ struct DockerEquivalent {
             zip(values, call.values(flag)).contains { Self.fits($1, $0) }
         }
         guard isSame, CommandPlan.isFor(call) else { return isSame }
+        guard zip(call.arguments, own.arguments).allSatisfy({ Self.fits($0, $1) }) else {
+            return false
+        }
         // A console action that covers only some of the typed flags is not equivalent.
         return Set(call.flags.keys).subtracting(Self.neutral)
             == Set(own.flags.keys).subtracting(Self.neutral)

@@ -42,6 +42,9 @@ struct DockerLineTests {
         driver.command("docker service scale shop_web=3")
         driver.send(.dockerOutput(OperationID(number: 2), [end], status: 0))
         #expect(driver.text.contains("console key: s (Scale"))
+        driver.command("docker swarm join-token --rotate manager")
+        driver.send(.dockerOutput(OperationID(number: 3), [end], status: 0))
+        #expect(driver.text.contains("console key: M (Rotate"))
     }
 
     @Test func `confirms a change with the same dialog as its key and replies once`() throws {
