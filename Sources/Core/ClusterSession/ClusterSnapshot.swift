@@ -49,6 +49,8 @@ package struct ClusterSnapshot: Sendable {
     package var concurrentRequests = 1
     /// The standalone containers on the nodes whose engines are reachable.
     package var singleContainers: [StandaloneContainerInfo] = []
+    /// The node of the attached engine, which cannot access other nodes' containers.
+    package var attachedNode: NodeID?
     /// A warning about the attached engine, shown to the user.
     package var caution: String?
     /// Why skep cannot write this cluster's state directory and how to fix it, or `nil` if it can.

@@ -30,7 +30,7 @@ extension DialogBuilder {
             )
         case .volume(_, let node):
             contents.docker = contents.docker.noting("on \(cluster.nodeName(node))")
-            contents.warn("the volume's data is permanently deleted")
+            contents.warn("the volume's data on \(cluster.nodeName(node)) is permanently deleted")
             addCopy(of: name, on: node, usedBy: Amount.list(users), to: &contents)
         default:
             let warnings = ObjectNeeds(of: reference, in: cluster).warnings

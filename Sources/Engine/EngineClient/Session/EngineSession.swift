@@ -147,6 +147,7 @@ package actor EngineSession: ClusterSession {
         snapshot.deniedKinds = deniedLists.map(\.word).sorted()
         snapshot.concurrentRequests = connection.concurrentRequests
         snapshot.singleContainers = mirror.singleContainers
+        snapshot.attachedNode = mirror.ownNode
         snapshot.caution = connection.caution
         snapshot.storageFailure = storageFailure
         snapshot.lostContact = problem.map {

@@ -24,7 +24,7 @@ package enum DirectRequest: Sendable {
         -> ChangePlan
     {
         let store = snapshot.store
-        let draft = ChangeDraft(commands: commands(in: store), rejection: rejection(in: store))
+        let draft = ChangeDraft(commands: commands(in: store), rejection: rejection(in: snapshot))
         return ChangePlan(draft, by: Requester(accepting: accepted), in: store, now: snapshot.now)
     }
 
@@ -59,16 +59,14 @@ package enum DirectRequest: Sendable {
         }
     }
 
-    private func rejection(in store: Store) -> LocalizedText? {
+    private func rejection(in snapshot: ClusterSnapshot) -> LocalizedText? {
+        let store = snapshot.store
         let locksManagers = store.cluster.spec.locksManagers
         switch self {
         case .remove(.node(let id)) where store.node(id)?.manager != nil:
             return "demote the node first: a manager cannot be removed, even with --force"
         case .remove(.task(let id)):
-            guard let task = store.task(id), !task.isLive || task.state < .starting else {
-                return nil
-            }
-            return "the task has no running container (state: \(task.state.word))"
+            return store.task(id).flatMap { Self.rejection(ofKilling: $0, in: snapshot) }
         case .createNetwork(let name):
             return NameRules.rejection(ofObjectName: name).map { LocalizedText($0.message) }
         case .unlock(let node, _), .forceNewCluster(let node):
@@ -79,5 +77,18 @@ package enum DirectRequest: Sendable {
             return locksManagers ? "autolock is already enabled" : "autolock is already disabled"
         default: return nil
         }
+    }
+
+    private static func rejection(ofKilling task: SwarmTask, in snapshot: ClusterSnapshot)
+        -> LocalizedText?
+    {
+        guard task.isLive, task.state >= .starting else {
+            return "the task has no running container (state: \(task.state.word))"
+        }
+        guard let attached = snapshot.attachedNode, let id = task.nodeID, id != attached else {
+            return nil
+        }
+        let node = snapshot.store.node(id)?.displayName ?? id.short
+        return "only the engine of \(node) can kill this container, so run docker on that node"
     }
 }

@@ -12,6 +12,8 @@ extension KoreanTexts {
             강제 종료
         the task has no running container (state: %@)
             상태가 %@{이라} 실행 중인 컨테이너가 없습니다
+        only the engine of %@ can kill this container, so run docker on that node
+            이 컨테이너는 %@의 엔진만 강제 종료할 수 있으므로 그 노드에서 docker를 실행하세요
         The container on %@ is killed immediately, without a graceful shutdown.
             %@의 컨테이너가 정리할 시간 없이 즉시 종료됩니다.
         Remove %@ %@
@@ -32,8 +34,8 @@ extension KoreanTexts {
             %@에서 사용 중입니다
         this is the ingress network, which published ports need for the routing mesh
             공개된 포트에 필요한 인그레스 네트워크입니다
-        the volume's data is permanently deleted
-            저장된 데이터가 영구히 삭제됩니다
+        the volume's data on %@ is permanently deleted
+            %@에 저장된 데이터가 영구히 삭제됩니다
         No service uses it.
             사용하는 서비스가 없습니다.
         Remove stack %@

@@ -1,7 +1,9 @@
 import Basics
 import Cells
 import ClusterSession
+import Operations
 import Procedures
+import Reports
 import SwarmModel
 import SwarmStore
 import Testing
@@ -41,6 +43,16 @@ struct TaskActionTests {
         var driver = driver(at: 5)
         driver.type("^d")
         #expect(driver.text.contains("the task has no running container (state: failed)"))
+    }
+
+    @Test func `a kill sends nothing unless the attached engine runs the task`() throws {
+        let task = try task(slot: 1)
+        var snapshot = try #require(driver(at: 1).model.cluster).snapshot
+        for node in snapshot.store.nodes {
+            snapshot.attachedNode = node.id
+            let sent = DirectRequest.remove(.task(task.id)).plan(in: snapshot).acceptingRefusals()
+            #expect(sent.count == (node.id == task.nodeID ? 1 : 0))
+        }
     }
 
     @Test func `opens the logs of a task and of its predecessor`() throws {
