@@ -22,11 +22,11 @@ final class EngineStateCache: Sendable {
     var containers: [String: [StandaloneContainer]] { state.withLock { $0.containers } }
 
     func report(_ events: [EngineEvent], of machine: String) {
-        state.withLock { state in
-            for var event in events {
-                event.machine = machine
-                for (_, listener) in state.listeners { listener.yield(event) }
-            }
+        // A yield needs the listening task's lock, which a cancellation holds while it waits for ours.
+        let listeners = state.withLock { Array($0.listeners.values) }
+        for var event in events {
+            event.machine = machine
+            for listener in listeners { listener.yield(event) }
         }
     }
 
