@@ -1,7 +1,7 @@
 .DEFAULT_GOAL := help
 .PHONY: help lab lab-down lab-test contract contract-fuzz simulate simulate-flaws simulate-nightly deps fuzz
 .PHONY: fuzz-parsers build-tests build-all test-system test-sockets test-forecasts test-real test-smoke
-.PHONY: test-nightly test-undo sequences robustness robustness-cluster random-user
+.PHONY: test-end-to-end test-nightly test-undo sequences robustness robustness-cluster random-user
 .PHONY: run demo build casts screenshot test unit lint format golden screens bench clean
 
 # Color diagnostics are a compiler flag, so without this, piping the output would trigger a full rebuild.
@@ -92,7 +92,7 @@ demo: run ## alias for run
 
 test: TOOLS := curl shellcheck zsh fish
 lint: TOOLS := shellcheck
-test-system test-smoke test-nightly robustness robustness-cluster: TOOLS := $(ENGINE_TOOLS) zsh fish zstd
+test-sockets test-smoke test-nightly robustness robustness-cluster: TOOLS := $(ENGINE_TOOLS) zsh fish zstd
 test-real contract lab-test: TOOLS := $(REAL_TOOLS)
 
 build-tests: deps
@@ -106,11 +106,15 @@ build-all: deps
 test: build-tests lint unit ## run lint, the in-process suites, the compatibility tests and a few journeys (no Docker)
 	@Tests/run.sh --group quick $(FEW)
 
-test-system: build-all ## test sockets, terminals, pairs of actions and robustness (needs the docker CLI)
+test-sockets: build-all ## test sockets and terminals (needs the docker CLI)
 	@docker stack deploy --help | grep -q -- --detach || { \
 	    echo "The tests compare skep with docker CLI 26 or later: see https://docs.docker.com/engine/install/"; exit 1; }
 	Tests/run.sh --filter ^ClassroomTests --no-parallel
-	$(MAKE) -j2 test-sockets test-forecasts
+	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --group system $(SYSTEM_SUITES:%=--filter ^%Tests) \
+	    --without real --skip ^EndToEndTests $(FEW)
+
+test-system: test-sockets ## also test the binary end to end, pairs of actions and robustness
+	$(MAKE) -j2 test-end-to-end test-forecasts
 	.build/release/skep-simulate sequences --flaws
 	$(MAKE) sequences
 	$(MAKE) robustness SEEDS=1..2
@@ -136,12 +140,10 @@ test-undo: build-all ## compare the undo of every history of up to four actions 
 
 # The end-to-end tests block their threads for minutes, and Swift has only one thread per core. In the same process, they
 # would make the other tests miss their timeouts.
-test-sockets:
-	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --group system $(SYSTEM_SUITES:%=--filter ^%Tests) \
-	    --without real --skip ^EndToEndTests $(FEW)
+test-end-to-end:
 	SKEP_BINARY=$(abspath $(SKEP)) Tests/run.sh --filter ^EndToEndTests --without quick $(FEW)
 
-# The low priority lets the socket tests beside it meet their timeouts.
+# The low priority lets the end-to-end tests beside it meet their timeouts.
 test-forecasts:
 	nice -n 19 $(MAKE) robustness KIND=forecasts SEEDS=8
 

@@ -25,7 +25,7 @@ jobs:
       - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends make
       - uses: actions/checkout@v4
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run && make test-system
         if: github.event_name != 'schedule'
       # The lab tests get Traefik from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
