@@ -108,6 +108,26 @@ struct RestoreTests {
         #expect(try target.service("db").stoppedCount == 1)
     }
 
+    @Test(arguments: [(false, false, 1), (true, false, 0), (true, true, 1)])
+    func `a service with data starts on a new node only if skep has seen its volume there`(
+        isNewSwarm: Bool,
+        hasAccess: Bool,
+        replicas: UInt64
+    ) throws {
+        var source = try TestCluster()
+        try source.create("db", replicas: 1) {
+            $0.task.container.mounts = [Mount(source: "data", target: "/data")]
+        }
+        let saved = try SwarmBackup(source.store, now: source.now, time: WallTime(nanoseconds: 0))
+        try source.docker(.removeService(source.service("db").id))
+        var cluster = isNewSwarm ? target : source
+        var options = RestorePlan.Options()
+        if hasAccess { options.inventories = try source.inventories(rejoining: cluster) }
+        var restore = SwarmRestore(saved, options)
+        try cluster.follow(&restore)
+        #expect(try cluster.service("db").spec.mode.replicas == replicas)
+    }
+
     @Test mutating func `a missing secret is named before anything changes`() throws {
         let before = target.store.cluster.meta.version
         #expect(try restore().failure == "these do not exist: secret key")

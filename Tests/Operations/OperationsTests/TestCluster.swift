@@ -68,6 +68,15 @@ struct TestCluster {
         try #require(running(name).first?.nodeID.flatMap { store.node($0) })
     }
 
+    /// What node access would show if these machines had joined another swarm with their volumes.
+    func inventories(rejoining other: TestCluster) throws -> NodeInventories {
+        try store.nodes.reduce(into: [:]) { lists, node in
+            let volumes = world.store.volumes.filter { $0.node == node.id }
+            let id = try other.node(node.displayName).id
+            lists[id] = NodeInventory(volumes: volumes, containers: [])
+        }
+    }
+
     mutating func run(_ time: Duration) {
         let end = now + time
         while let due = world.nextDeadline, due <= end {

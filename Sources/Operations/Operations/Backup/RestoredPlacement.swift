@@ -67,6 +67,19 @@ struct RestoredPlacement {
         if spec.pin != nil, starts {
             note = "\(canStart ? "starts on" : "waits for") \(names), where its volumes are"
         }
+        // A node with a new ID can be a rebuilt machine that only has the old hostname.
+        let unchecked = homes.first { node in
+            plan.options.inventories[node.id] == nil
+                && !plan.backup.nodes.contains { $0.id == node.id.description }
+        }
+        if starts, !isAccepted, obstacle == nil, location.staysWithData, let unchecked,
+            let volume = location.volumes.first
+        {
+            obstacle = (
+                "skep cannot list the volumes of \(unchecked.displayName)",
+                "check that it has volume \(volume)"
+            )
+        }
         guard saved.hasVolumePerSlot, Set(homes.map(\.id)).count > 1 else { return }
         slotRecord = slots == nil ? nil : DataRecord.write(slots: homes, of: saved, in: store)
         if starts, !isAccepted, obstacle == nil {
