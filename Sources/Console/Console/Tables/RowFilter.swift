@@ -17,6 +17,9 @@ struct RowFilter: Hashable, Sendable {
         let text: String
         let search: TextSearch
         var isExpression = false
+
+        /// A shorter word, such as `db` or `w2`, occurs in random IDs by chance.
+        var searchesIDs: Bool { text.utf8.count >= 4 }
     }
 
     /// Words of which one must occur in a row, or none if the term is inverse.
@@ -112,10 +115,13 @@ struct RowFilter: Hashable, Sendable {
     }
 
     /// Whether a row with these cell texts passes the filter.
-    func keeps(_ texts: [String]) -> Bool {
-        terms.allSatisfy { term in
-            term.choices.contains { texts.contains(where: $0.search.isFound) } != term.isInverse
+    func keeps(_ cells: [(column: ColumnID, text: String)]) -> Bool {
+        func isFound(_ choice: Choice) -> Bool {
+            cells.contains {
+                ($0.column != .id || choice.searchesIDs) && choice.search.isFound(in: $0.text)
+            }
         }
+        return terms.allSatisfy { $0.choices.contains(where: isFound) != $0.isInverse }
     }
 
     /// Whether an object with these labels passes the filter.

@@ -60,8 +60,8 @@ struct RowReader {
     }
 
     /// Returns the text that a filter searches: every cell of the wide table except ages.
-    func texts(of subject: RowSubject, columns: [Column]) -> [String] {
-        columns.filter { !$0.isAge }.map { cell($0.id, of: subject).text.string }
+    func texts(of subject: RowSubject, columns: [Column]) -> [(column: ColumnID, text: String)] {
+        columns.filter { !$0.isAge }.map { ($0.id, cell($0.id, of: subject).text.string) }
     }
 
     /// Returns the labels that `-l` matches.

@@ -45,7 +45,7 @@ private struct TermMatcher {
     private var nodes: [NodeID: Bool] = [:]
     private var specs: [ObjectIdentifier: Bool] = [:]
     private var states: [TaskState: Bool] = [:]
-    /// Whether the text could be part of an ID, which has only lowercase letters and digits.
+    /// Whether the text could be part of an ID, which has only letters and digits.
     private let mayBeID: Bool
     /// Whether the text could be part of an address, because it contains a digit, dot or colon.
     private let mayBeAddress: Bool
@@ -60,12 +60,8 @@ private struct TermMatcher {
         search = term.search
         self.cluster = cluster
         mayBeAddress = isExpression || term.text.utf8.contains { $0 <= 0x3A }
-        mayBeID =
-            isExpression
-            || term.text.utf8.allSatisfy {
-                ($0 >= UInt8(ascii: "a") && $0 <= UInt8(ascii: "z"))
-                    || ($0 >= UInt8(ascii: "0") && $0 <= UInt8(ascii: "9"))
-            }
+        let isPlainWord = term.text.allSatisfy { $0.isLetter || $0.isNumber }
+        mayBeID = term.searchesIDs && (isExpression || isPlainWord)
     }
 
     mutating func isFound(in task: SwarmTask, besides texts: [String]) -> Bool {

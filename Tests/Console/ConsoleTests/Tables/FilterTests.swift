@@ -51,6 +51,15 @@ struct FilterTests {
         )
     }
 
+    @Test(arguments: ["nodes", "services", "tasks"])
+    func `only a word of four characters or more matches an ID`(command: String) throws {
+        let table = driver(command)
+        let id = try #require(table.model.table?.list.entries.first).reference.fullID
+        let name = try #require(names(table).first)
+        #expect(kept(command, String(id.prefix(4))) == [name])
+        #expect(kept(command, String(id.prefix(3))) == [])
+    }
+
     @Test(arguments: [
         "", "   ", "!", "! ", "-l", "-l ", "-r", "-r ", "-f", "-", "!-r", "-l ,", "-l =x",
     ])
