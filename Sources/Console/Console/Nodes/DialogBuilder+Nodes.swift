@@ -67,7 +67,14 @@ extension DialogBuilder {
             )
         }
         let volumes = cluster.volumes.count { $0.node == node.id }
-        if volumes > 0 {
+        let owners = store.services.filter {
+            let location = DataLocation(of: $0, in: store, now: cluster.snapshot.now)
+            return !location.dataOnNode.isEmpty && location.nodes?.contains(node.id) == true
+        }
+        if !owners.isEmpty {
+            let names = Amount.list(owners.map(\.name).sorted())
+            contents.warn("this node has the data of \(names)")
+        } else if volumes > 0 {
             contents.warn("you lose access to \(Amount.count(volumes, "volume")) on this node")
         }
         return contents

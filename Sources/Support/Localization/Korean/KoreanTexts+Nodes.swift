@@ -52,6 +52,8 @@ extension KoreanTexts {
             매니저이므로 먼저 강등하세요(엔진은 --force로도 거부합니다)
         this force-removes a ready node; drain it and make it leave the swarm first
             노드가 ready라서 강제로 제거합니다. 먼저 드레인하고 스웜에서 이탈시키세요
+        this node has the data of %@
+            이 노드에 %@의 데이터가 있습니다
         you lose access to %@ on this node
             이 노드의 %@에 더는 접근할 수 없습니다
         Add a %@

@@ -158,6 +158,18 @@ struct NodeActionTests {
         #expect(driver.takeCommands() == [.removeNode(demo.nodes[4], force: true)])
     }
 
+    @Test func `the removal of a dead node names the services whose data it has`() {
+        var builder = demo.builder
+        let dead = builder.node("dead", role: .worker, state: .down)
+        let ledger = builder.service("ledger", image: "postgres:16") {
+            $0.task.container.mounts = [Mount(source: "rows", target: "/var/lib/postgresql/data")]
+        }
+        builder.task(ledger, slot: 1, on: dead)
+        var driver = ConsoleDriver(builder)
+        driver.command("rm node dead")
+        #expect(driver.text.contains("this node has the data of ledger"))
+    }
+
     @Test func `ROL-20 a manager must be demoted before it is removed`() {
         var driver = driver(at: 2)
         driver.type("^d")
