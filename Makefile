@@ -97,7 +97,7 @@ test-real contract lab-test: TOOLS := $(REAL_TOOLS)
 
 build-tests: deps
 	@[ -e .build/release/skepPackageTests.xctest ] || \
-	    echo "The first make test takes 15 to 50 minutes on two cores, or half of that after make run."
+	    echo "The first make test takes 15 to 65 minutes on two cores, or half of that after make run."
 	@SKEP_TESTS='$(SUITES)' $(BUILD) --build-tests
 
 build-all: deps
